@@ -1,6 +1,5 @@
 // npm run bench: the benchmarks, in real browsers or in virtual time.
 import process from 'node:process';
-import { benchBranches } from './bench-branches.mjs';
 import { become, bundleClient, compile } from './build.mjs';
 import { runTool } from './process.mjs';
 import { ensureBrowser, ensureDependencies, requireNode } from './setup.mjs';
@@ -17,13 +16,13 @@ const liveBenches = new Map([
   ['detector-live', 'e2e/dist/bench/detector/main.js'],
   ['relay', 'e2e/dist/bench/relay.js'],
   ['back', 'e2e/dist/bench/back.js'],
+  ['branches', 'e2e/dist/bench/branches.js'],
 ]);
 
 await runTool(async () => {
   requireNode();
   await ensureDependencies();
   const args = process.argv.slice(2);
-  if (args[0] === 'branches') return benchBranches(args.slice(1));
   if (args[0] === 'campus') {
     await compile('signaling-server', 'e2e');
     return become('e2e/dist/bench/campus/main.js', args.slice(1));

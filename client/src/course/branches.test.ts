@@ -6,7 +6,7 @@ const begin = () => virtualClass(3, 1);
 
 /** A class whose third tab has crashed, and that has then decided on a word. */
 async function played(followers = 0) {
-  const branches = new Branches(begin, followers);
+  const branches = new Branches(begin, { most: followers, gapMinMs: 0 });
   await branches.enter({ deeds: [], nowMs: 0 });
   const { play } = branches;
   if (play === null) throw new Error('the class has begun');
@@ -86,7 +86,7 @@ test('the classes of old branches are let go, and played again when somebody goe
 test('who waits for a moment hears how far it has come, and can stay there', async () => {
   const { play, beforeMs } = await played();
   const shares: number[] = [];
-  const branches = new Branches(begin, 0, async (share) => {
+  const branches = new Branches(begin, { most: 0, gapMinMs: 0 }, async (share) => {
     shares.push(share);
     return share > 0.2 ? 'stop' : undefined;
   });

@@ -1,7 +1,8 @@
 import type { VirtualClass } from '../solo/virtual-class.js';
 import { type Course, type Deed, isChange } from './course.js';
-import { Followers } from './followers.js';
-import type { Play } from './play.js';
+import { Followers, type FollowersOptions } from './followers.js';
+import { Play } from './play.js';
+import { underWayMs } from './told.js';
 
 /** So much of a class's time passes at once, before the page may have its turn. */
 const atOnceMs = 1_000;
@@ -27,14 +28,20 @@ export type OnTheWay = (share: number) => Promise<'stop' | undefined>;
 
 /** A class that can go on from any moment once more. None of the ways that it has gone is lost. */
 export class Branches {
+  readonly #begin: () => VirtualClass;
   readonly #followers: Followers;
   readonly #onTheWay: OnTheWay;
   #all: readonly Branch[] = [];
   #now: { readonly branch: Branch; readonly play: Play } | null = null;
   #isComing = false;
 
-  /** `begin`: always the same class. `followers`: how many may follow. */
-  constructor(begin: () => VirtualClass, followers: number, onTheWay: OnTheWay = async () => undefined) {
+  /** `begin`: always the same class. */
+  constructor(
+    begin: () => VirtualClass,
+    followers: FollowersOptions,
+    onTheWay: OnTheWay = async () => undefined,
+  ) {
+    this.#begin = begin;
     this.#followers = new Followers(begin, followers);
     this.#onTheWay = onTheWay;
   }
@@ -135,8 +142,10 @@ export class Branches {
   }
 
   async #come({ deeds, nowMs }: Course, from: Play | null): Promise<Play> {
-    const play = this.#followers.take(deeds, nowMs);
-    play.listen(from);
+    // It hears by itself which messages are under way at the end.
+    const follower = from && this.#followers.take({ deeds, nowMs: nowMs - underWayMs }, from);
+    const play = follower ?? new Play(this.#begin());
+    play.listen(follower && from);
     const fromMs = play.nowMs;
     try {
       while (

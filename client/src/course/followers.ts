@@ -1,48 +1,78 @@
 import type { VirtualClass } from '../solo/virtual-class.js';
-import type { Deed } from './course.js';
+import type { Course } from './course.js';
 import { Play } from './play.js';
 
 /** So much of a class's time is caught up with at once: some ms of work. */
 const atOnceMs = 200;
 
+export type FollowersOptions = {
+  /** How many there may be; each takes some megabytes. */
+  readonly most: number;
+  /** So far apart they are at least, by the class's clock. */
+  readonly gapMinMs: number;
+};
+
 /**
- * Classes that come behind a shown one, each at its own part of the way: to be at any moment of it again, the nearest one behind that moment has only the rest
- * to go.
+ * Classes that come behind a shown one, at equal distances: to be at any moment of it again, the nearest one behind that moment has only the rest to go.
+ * Those of a way that was left stay where they are while there is room: whoever has tried something comes back.
  */
 export class Followers {
   readonly #begin: () => VirtualClass;
-  readonly #most: number;
-  #plays: Play[] = [];
+  readonly #options: FollowersOptions;
+  #plays: readonly Play[] = [];
+  /** The longest way so far. Their places are parts of it, so a short branch moves none of them. */
+  #longestMs = 0;
 
-  /** `most`: how many there may be; each takes some thirty megabytes. */
-  constructor(begin: () => VirtualClass, most: number) {
+  constructor(begin: () => VirtualClass, options: FollowersOptions) {
     this.#begin = begin;
-    this.#most = most;
+    this.#options = options;
   }
 
   /** Does a piece of the work. False where there is none. */
-  async comeAfter({ deeds, nowMs }: Pick<Play, 'deeds' | 'nowMs'>): Promise<boolean> {
-    this.#plays = this.#plays.filter((play) => play.isOnTheWayTo(deeds, nowMs));
-    if (this.#plays.length < this.#most) {
-      this.#plays.push(new Play(this.#begin()));
-      return true;
-    }
-    this.#plays.sort((a, b) => b.nowMs - a.nowMs);
-    for (const [i, play] of this.#plays.entries()) {
-      const dueMs = Math.floor((nowMs * (this.#most - i)) / (this.#most + 1) / atOnceMs) * atOnceMs;
-      if (play.nowMs >= dueMs) continue;
-      await play.follow(deeds, Math.min(dueMs, play.nowMs + atOnceMs));
+  async comeAfter({ deeds, nowMs }: Course): Promise<boolean> {
+    const placed = new Set<Play>();
+    let behind = this.#onTheWayTo({ deeds, nowMs });
+    for (const placeMs of this.#placesBefore(nowMs)) {
+      const [play, ...others] = behind.filter((each) => each.nowMs <= placeMs);
+      if (play === undefined) this.#beginAnother(placed);
+      else if (play.nowMs < placeMs) await play.follow(deeds, Math.min(placeMs, play.nowMs + atOnceMs));
+      else {
+        placed.add(play);
+        behind = others;
+        continue;
+      }
       return true;
     }
     return false;
   }
 
-  /** The nearest one on the way to that moment. It follows no more. */
-  take(deeds: readonly Deed[], untilMs: number): Play {
-    const near = this.#plays
-      .filter((play) => play.isOnTheWayTo(deeds, untilMs))
-      .sort((a, b) => b.nowMs - a.nowMs)[0];
+  /** The nearest one that is on the way to both. It follows no more. */
+  take(one: Course, other: Course): Play | null {
+    const near = this.#onTheWayTo(one).find((play) => play.isOnTheWayTo(other)) ?? null;
     this.#plays = this.#plays.filter((play) => play !== near);
-    return near ?? new Play(this.#begin());
+    return near;
+  }
+
+  /** The nearest first. */
+  #onTheWayTo(course: Course): readonly Play[] {
+    return this.#plays.filter((play) => play.isOnTheWayTo(course)).sort((a, b) => b.nowMs - a.nowMs);
+  }
+
+  /** The latest first. */
+  #placesBefore(nowMs: number): readonly number[] {
+    const { most, gapMinMs } = this.#options;
+    this.#longestMs = Math.max(this.#longestMs, nowMs);
+    const gapMs = Math.max(gapMinMs, this.#longestMs / (most + 1));
+    const length = Math.min(most, Math.floor(nowMs / gapMs));
+    return Array.from({ length }, (_, i) => Math.floor(((length - i) * gapMs) / atOnceMs) * atOnceMs);
+  }
+
+  /** Where there is no room, it takes that of the one without a place that has done the least work. */
+  #beginAnother(placed: ReadonlySet<Play>): void {
+    const [spare] = this.#plays.filter((play) => !placed.has(play)).sort((a, b) => a.nowMs - b.nowMs);
+    const isFull = this.#plays.length >= this.#options.most;
+    const play = new Play(this.#begin());
+    play.skim();
+    this.#plays = [...this.#plays.filter((each) => !isFull || each !== spare), play];
   }
 }

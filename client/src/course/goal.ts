@@ -46,7 +46,7 @@ export class GoalWatch {
 
   /** Hears what the nodes have told since the last time. */
   look(): Standing {
-    const { told } = this.#play;
+    const told = this.#play.told.happened;
     for (const event of told.slice(this.#last === null ? 0 : told.lastIndexOf(this.#last) + 1)) {
       if (this.#standing !== 'open' || event.run !== this.#home.run.id) continue;
       const before = this.#story;

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { takeHome } from '../solo/take-home.js';
 import { classFromHome, virtualClass } from '../solo/virtual-class.js';
 import { courseMaxMs, type Deed, readCourse, writeCourse } from './course.js';
-import { Followers } from './followers.js';
 import { Play } from './play.js';
 import { actions } from './recorded.js';
 
@@ -21,6 +20,7 @@ function listen({ lesson }: Play): readonly TraceEvent[] {
 async function played(): Promise<{ readonly play: Play; readonly heard: readonly TraceEvent[] }> {
   const play = new Play(begin());
   const heard = listen(play);
+  play.listen();
   const { quorate, lesson } = play;
   const [, second = '', third = ''] = lesson.tabs.map(({ id }) => id);
   const wait = async (ms: number): Promise<void> => {
@@ -75,21 +75,28 @@ test('so it does where the class was taken home', async () => {
   expect(heardThere).toEqual(heard);
 });
 
-test('a class that is held stands still at that very moment, and one thing after it can be another', async () => {
-  const { play, heard } = await played();
-  const followers = new Followers(begin, 3);
-  while (await followers.comeAfter(play));
+test('a class that is held stands still at that very moment', async () => {
+  const { play } = await played();
   const atMs = 7_000;
-  const branch = followers.take(play.deeds, atMs);
-  expect(branch.nowMs).toBeGreaterThan(atMs / 2);
+  const branch = new Play(begin());
   await branch.follow(play.deeds, atMs);
-  const before = branch.lesson.host.room.trace.telemetry.events();
-  expect(before).toEqual(heard.slice(0, before.length));
   await branch.standStill();
-  const labTimes = branch.quorate.trace().map(({ atMs }) => atMs);
-  const paused = branch.quorate.status().paused;
-  expect(paused).toBe(true);
-  expect(Math.max(...labTimes)).toBeLessThan(7_000);
+  expect(branch.quorate.status().paused).toBe(true);
+  expect(Math.max(...branch.quorate.trace().map((event) => event.atMs))).toBeLessThan(atMs);
+});
+
+test('a class that has only skimmed has all that was told, each event once, from one that has come the same way', async () => {
+  const { play } = await played();
+  for (const sinceMs of [1_000, 5_000, 7_000, 9_005]) {
+    const follower = new Play(begin());
+    follower.skim();
+    await follower.follow(play.deeds, sinceMs);
+    expect(follower.quorate.trace().filter(({ type }) => type === 'sent')).toEqual([]);
+    follower.listen(play);
+    await follower.follow(play.deeds, play.nowMs);
+    expect(follower.told.all).toEqual(play.told.all);
+    expect(follower.quorate.safety()?.rules).toEqual(play.quorate.safety()?.rules);
+  }
 });
 
 test('an address that was not written here holds no course', () => {

@@ -1,16 +1,14 @@
-import type { TraceEvent } from '@quorate/shared/trace';
 import type { Quorate } from '../room/index.js';
 import type { VirtualClass } from '../solo/virtual-class.js';
-import { type Deed, hold } from './course.js';
+import { type Course, type Deed, hold } from './course.js';
 import { recorded } from './recorded.js';
+import { Told } from './told.js';
 
 /** Time passes in steps of so long, and whatever somebody does falls between two of them. */
 const stepMs = 5;
 /** Once what a call waits for is there, it is answered within so many turns of the page's promises. */
 const turnsMax = 32;
 const stillWithinMs = 500;
-/** Events that are kept for a page: an hour of a class of nine in slow motion. */
-const toldMax = 170_000;
 
 /**
  * A class, and all that its host does in it. Where another one begins alike and the same is done at the same moments, it comes to the same, to the
@@ -21,7 +19,7 @@ export class Play {
   /** `window.quorate` of the host. */
   readonly quorate: Quorate;
   readonly #deeds: Deed[] = [];
-  #told: TraceEvent[] = [];
+  #told = new Told();
   #calls: Promise<unknown> = Promise.resolve();
   #unanswered = 0;
   #owedMs = 0;
@@ -43,23 +41,24 @@ export class Play {
     return this.#deeds;
   }
 
-  /** What its nodes have told, once `listen` was called; the newest last. */
-  get told(): readonly TraceEvent[] {
+  /** What its nodes have told, once `listen` was called. */
+  get told(): Told {
     return this.#told;
   }
 
-  /** `other` may have heard what this class itself has forgotten. */
-  listen(other: Play | null): void {
-    const { telemetry } = this.lesson.host.room.trace;
-    const hasHeard =
-      other !== null &&
-      this.isOnTheWayTo(other.deeds, other.nowMs) &&
-      other.#told.length === other.lesson.host.room.trace.telemetry.seen;
-    this.#told = hasHeard ? other.#told.slice(0, telemetry.seen) : [...telemetry.events()];
-    telemetry.on((events) => {
-      for (const event of events) this.#told.push(event);
-      if (this.#told.length > toldMax) this.#told = this.#told.slice(toldMax / 4);
-    });
+  /** It reads no messages and states until `listen` is called: they would take ten times the memory of the class itself. */
+  skim(): void {
+    this.lesson.host.room.trace.skim(true);
+  }
+
+  /** Keeps what its nodes tell. `witness`: where it has skimmed so far, a class that has come the same way and listened. */
+  listen(witness: Play | null = null): void {
+    const { trace, page } = this.lesson.host.room;
+    const sinceMs = witness === null ? 0 : page.wallMs();
+    if (witness === null) this.#told.take(trace.telemetry.events());
+    else this.#told = witness.#told.before(sinceMs);
+    trace.skim(false);
+    trace.telemetry.on((events) => this.#told.take(events.filter(({ wallMs }) => wallMs >= sinceMs)));
   }
 
   /** By the class's clock. */
@@ -85,11 +84,11 @@ export class Play {
     await this.#passTo(untilMs);
   }
 
-  /** Whether `follow` can take it to that moment of a class in which this was done. */
-  isOnTheWayTo(deeds: readonly Deed[], untilMs: number): boolean {
+  /** Whether `follow` can take it to the end of a course. */
+  isOnTheWayTo({ deeds, nowMs }: Course): boolean {
     const next = deeds[this.#deeds.length];
     return (
-      this.nowMs <= untilMs &&
+      this.nowMs <= nowMs &&
       this.#deeds.every((deed, i) => deed === deeds[i]) &&
       (next === undefined || next.atMs >= this.nowMs)
     );

@@ -27,7 +27,7 @@ export class FreeApp extends SoloApp {
   /** Whoever listens hears first what was told before. */
   override onTrace(listener: (events: readonly TraceEvent[]) => void): () => void {
     const behindMs = this.behindMs();
-    listener(withCrashes(this.play.told).map((event) => ({ ...event, wallMs: event.wallMs + behindMs })));
+    listener(withCrashes(this.play.told.all).map((event) => ({ ...event, wallMs: event.wallMs + behindMs })));
     return super.onTrace(listener);
   }
 

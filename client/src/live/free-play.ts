@@ -10,11 +10,11 @@ import type { Desk } from './homework-desk.js';
 import { inRealTime } from './in-real-time.js';
 import { browserPage } from './page.js';
 
-/** Tabs in all classes that follow together, on a laptop and on a phone: each takes some megabytes. */
-const followingTabs = { laptop: 60, phone: 20 } as const;
-const narrowPx = 720;
-/** With so many, three quarters of a minute of ten are the most that is left to go. */
-const followersMax = 12;
+/** Tabs in all classes that follow together: each takes some megabytes, and a share of the processor. */
+const followingTabs = 100;
+/** With so many, half a minute of ten is the most that is left to go. */
+const followersMax = 20;
+const followersGapMinMs = 15_000;
 /** To begin a larger class once more takes so long that it would be felt. */
 const followedTabsMax = 12;
 const followEveryMs = 50;
@@ -51,9 +51,8 @@ export class FreePlay {
   ) {
     this.#show = show;
     this.#homework = homework;
-    const following = followingTabs[innerWidth < narrowPx ? 'phone' : 'laptop'];
-    const followers = tabs > followedTabsMax ? 0 : Math.min(followersMax, Math.floor(following / tabs));
-    const branches = new Branches(begin, followers, onTheWay);
+    const most = tabs > followedTabsMax ? 0 : Math.min(followersMax, Math.floor(followingTabs / tabs));
+    const branches = new Branches(begin, { most, gapMinMs: followersGapMinMs }, onTheWay);
     this.#branches = branches;
     const go = async (going: Promise<void>): Promise<void> => {
       await going;

@@ -115,7 +115,7 @@ export class Desk implements HomeworkDesk {
 
   async #play({ name, course }: Answer): Promise<boolean> {
     const play = new Play(this.#begin(name));
-    play.listen(null);
+    play.listen();
     while (play.nowMs < course.nowMs) {
       await play.follow(course.deeds, Math.min(course.nowMs, play.nowMs + atOnceMs));
       if (this.#watchOf(play).look() === 'reached') return true;

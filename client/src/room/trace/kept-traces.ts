@@ -33,7 +33,7 @@ class KeptTrace {
     const before = this.#chunks[at - 1];
     if (before?.life === given.life && before.number === given.number) return false;
     const isQuiet = at < this.#quiet;
-    const chunk = isQuiet ? { ...given, noise: null } : given;
+    const chunk = isQuiet ? withoutNoise(given) : given;
     if (isQuiet) this.#quiet += 1;
     this.#chunks.splice(at, 0, chunk);
     this.#storyBytes += chunk.story.length;
@@ -57,7 +57,7 @@ class KeptTrace {
     const chunk = this.#chunks[this.#quiet];
     if (chunk === undefined) return;
     this.#noiseBytes -= chunk.noise?.length ?? 0;
-    this.#chunks[this.#quiet] = { ...chunk, noise: null };
+    this.#chunks[this.#quiet] = withoutNoise(chunk);
     this.#quiet += 1;
   }
 
@@ -72,6 +72,11 @@ class KeptTrace {
     this.#chunks.splice(0, gone);
     this.#quiet = Math.max(0, this.#quiet - gone);
   }
+}
+
+/** A story that came over a link is a part of its frame, and would keep all of that in memory. */
+function withoutNoise(chunk: TraceChunk): TraceChunk {
+  return { ...chunk, story: chunk.story.slice(), noise: null };
 }
 
 /** What nodes have told, in chunks: `TraceFollower` brings them from tab to tab. */

@@ -21,8 +21,8 @@ import { wayTo } from './way-to.js';
 
 /** Events that are kept once they are read: some minutes of a class in slow motion, some seconds at real time. */
 const eventsMax = 20_000;
-/** The newest words of each node. */
-const summariesMax = 1_024;
+/** The newest of each node, for whoever begins to listen. Each takes some kilobytes. */
+const summariesMax = 128;
 /** An answer that tells a longer time than this is of the past. */
 const pastMs = 2_000;
 /** Everybody hears of this node at most so often: forty are told, and where forty come at once, nobody answers each. Real ms. */
@@ -149,6 +149,11 @@ export class TraceExchange {
     if (this.#isShown === shown) return;
     this.#isShown = shown;
     this.#lookNow();
+  }
+
+  /** Whether this page reads stories alone. It asks and keeps as ever, so no other tab can tell. */
+  skim(isSkimming: boolean): void {
+    this.#reader.isSkimming = isSkimming;
   }
 
   /** A script asks for what nodes tell of this run, null: of the one in view. It will ask again. */

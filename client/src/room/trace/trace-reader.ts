@@ -22,6 +22,8 @@ export type TraceReaderContext = {
 
 /** Reads the traces that this tab has kept, from where it had read each, in the order in which all was told. */
 export class TraceReader {
+  /** Noise is passed over, as if it were old. */
+  isSkimming = false;
   readonly #context: TraceReaderContext;
   readonly #read = new Map<NodeId, Cursor>();
   #isDue = false;
@@ -86,7 +88,8 @@ export class TraceReader {
 
   #readChunk({ node, chunk }: ToldChunk): void {
     const { onEvents, onBad } = this.#context;
-    const parts = [chunk.story, chunk.noise].map((part) => (part === null ? [] : eventsIn(part)));
+    const noise = this.isSkimming ? null : chunk.noise;
+    const parts = [chunk.story, noise].map((part) => (part === null ? [] : eventsIn(part)));
     const bad = parts.find((part) => part instanceof Error);
     if (bad !== undefined) onBad(node, bad.message);
     const events = parts.flatMap((part) => (part instanceof Error ? [] : part));

@@ -1,0 +1,67 @@
+import type { TraceEvent } from '@quorate/shared/trace';
+
+/** Events that are kept for a page, of either kind: an hour of a class of nine in slow motion. */
+const eventsMax = 120_000;
+/** At real time no message is under way for longer, unless somebody has delayed it. */
+export const underWayMs = 2_000;
+
+const ofMessages: ReadonlySet<TraceEvent['type']> = new Set([
+  'sent',
+  'arrived',
+  'delivered',
+  'touched',
+  'lost',
+  'timerFired',
+]);
+
+/**
+ * What the nodes of a class have told, for a Stage that was not there. At real time messages are most of it, and the past shows none: so only those are kept
+ * that may have been under way when the class was stopped or slowed.
+ */
+export class Told {
+  #happened: TraceEvent[] = [];
+  #messages: TraceEvent[] = [];
+  /** Messages of real time, the last seconds of them. */
+  #fleeting: TraceEvent[] = [];
+  #isRealTime = false;
+
+  /** All but messages and timers, the newest last. */
+  get happened(): readonly TraceEvent[] {
+    return this.#happened;
+  }
+
+  /** In the order in which they happened. */
+  get all(): readonly TraceEvent[] {
+    return [...this.#happened, ...this.#messages, ...this.#fleeting].sort(
+      (a, b) => a.wallMs - b.wallMs || a.seq - b.seq,
+    );
+  }
+
+  /** What it had of the time before a moment, ms since 1970 in its class. */
+  before(wallMs: number): Told {
+    const isBefore = (event: TraceEvent): boolean => event.wallMs < wallMs;
+    const told = new Told();
+    told.take(this.#happened.filter(isBefore));
+    told.#messages = this.#messages.filter(isBefore);
+    return told;
+  }
+
+  take(events: readonly TraceEvent[]): void {
+    for (const event of events) {
+      if (event.type === 'pace') this.#takePace(event.pace >= 1 && !event.paused);
+      if (!ofMessages.has(event.type)) this.#happened.push(event);
+      else (this.#isRealTime ? this.#fleeting : this.#messages).push(event);
+    }
+    const sinceMs = (events.at(-1)?.wallMs ?? 0) - underWayMs;
+    // Cut in large pieces: a shift for each event would cost the square.
+    if ((this.#fleeting[0]?.wallMs ?? sinceMs) < sinceMs - underWayMs)
+      this.#fleeting = this.#fleeting.filter(({ wallMs }) => wallMs >= sinceMs);
+    if (this.#happened.length > eventsMax) this.#happened = this.#happened.slice(eventsMax / 4);
+    if (this.#messages.length > eventsMax) this.#messages = this.#messages.slice(eventsMax / 4);
+  }
+
+  #takePace(isRealTime: boolean): void {
+    this.#isRealTime = isRealTime;
+    if (!isRealTime) for (const event of this.#fleeting.splice(0)) this.#messages.push(event);
+  }
+}

@@ -1,0 +1,143 @@
+import path from 'node:path';
+import process from 'node:process';
+import { pathToFileURL } from 'node:url';
+import { parseArgs } from 'node:util';
+import type { Page } from '@playwright/test';
+import { root } from '../support/root.js';
+import { createProfile, describeMachine } from './browser.js';
+import { type Summary, summarise } from './statistics.js';
+
+const usage = `npm run bench -- branches [--minutes N] [--slow N] [--json]
+
+Opens the solo lab from its file, and lets a class of five go on, with a word every five seconds and a leader that crashes every hundred. Then goes back to
+moments of all that, and on from each in a branch. Measured is the time from each press until the Stage is drawn. Beside it stands a reload, which plays all of it again.
+
+  --minutes  how long the class goes on; 10 by default
+  --slow     how many times slower than real time; 20 by default`;
+
+const file = pathToFileURL(path.join(root, 'client/dist/file/alone/index.html')).href;
+const moments = 20;
+/** Nobody tries the next thing sooner. */
+const lookMs = 5_000;
+
+async function teach(page: Page, minutes: number, slow: number): Promise<void> {
+  await page.evaluate(
+    async ([seconds, pace]) => {
+      const { quorate } = window;
+      // Whoever has crashed can't say a word.
+      const over = (call: Promise<unknown>): void => void call.catch(() => undefined);
+      await quorate.start({ protocol: 'raft' });
+      await quorate.pace.set(pace);
+      for (let second = 0; second < seconds; second += 5) {
+        const { leader } = quorate.status();
+        if (second % 100 === 50 && leader !== null) over(quorate.crash(leader));
+        else if (second % 100 === 80) over(quorate.calm().then(() => quorate.pace.set(pace)));
+        else over(quorate.submit({ op: 'put', path: '/word', value: second }));
+        await new Promise((resolve) => setTimeout(resolve, 5_000));
+      }
+      await quorate.pause();
+    },
+    [minutes * 60, 1 / slow] as const,
+  );
+}
+
+/** Goes back to a share of the first way, and on from there. Answers with the time from each press to the end of the frame that shows it, ms. */
+function branchAt(
+  page: Page,
+  share: number,
+): Promise<{ readonly backMs: number; readonly branchMs: number }> {
+  return page.evaluate(async (of) => {
+    const drawn = (): Promise<void> =>
+      new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 0)));
+    const button = (name: string): HTMLButtonElement | undefined =>
+      [...document.querySelectorAll('button')].find(({ textContent }) => textContent === name);
+    const timed = async (press: () => void, isShown: () => boolean): Promise<number> => {
+      const begunMs = performance.now();
+      press();
+      do await drawn();
+      while (!isShown());
+      return performance.now() - begunMs;
+    };
+    const slider = document.querySelector<HTMLInputElement>('.moments input');
+    if (slider === null) throw new Error('there is no line of moments');
+    const backMs = await timed(
+      () => {
+        slider.valueAsNumber = Number(slider.min) + (Number(slider.max) - Number(slider.min)) * of;
+        slider.dispatchEvent(new Event('input', { bubbles: true }));
+      },
+      () => button('Go on from here') !== undefined,
+    );
+    const branchMs = await timed(
+      () => button('Go on from here')?.click(),
+      () =>
+        button('Another way')?.ariaCurrent === 'true' && document.querySelector('.moments input') !== null,
+    );
+    return { backMs, branchMs };
+  }, share);
+}
+
+async function reload(page: Page): Promise<number> {
+  await page.reload();
+  await page.locator('.moments input').waitFor({ state: 'attached', timeout: 0 });
+  return page.evaluate(() => performance.now());
+}
+
+function line(name: string, { p50, max }: Summary): string {
+  return `${name.padEnd(20)} ${p50.toFixed(0).padStart(6)} ${max.toFixed(0).padStart(6)}`;
+}
+
+async function main(args: readonly string[]): Promise<void> {
+  const { values } = parseArgs({
+    args: [...args],
+    options: {
+      minutes: { type: 'string', default: '10' },
+      slow: { type: 'string', default: '20' },
+      json: { type: 'boolean', default: false },
+      help: { type: 'boolean', short: 'h', default: false },
+    },
+  });
+  if (values.help) return void process.stdout.write(`${usage}\n`);
+  const [minutes, slow] = [Number(values.minutes), Number(values.slow)];
+  if (!(minutes > 0 && slow >= 1)) throw new Error('--minutes is above 0, and --slow at least 1');
+  const profile = await createProfile();
+  try {
+    const context = await profile.context();
+    const machine = await describeMachine(context);
+    const page = await context.newPage();
+    await page.goto(`${file}?free=5`);
+    await page.waitForFunction(() => window.quorate !== undefined);
+    await teach(page, minutes, slow);
+    const taken = [];
+    for (let i = 0; i < moments; i++) {
+      await page.waitForTimeout(lookMs);
+      // Far apart, early ones and late ones in turn.
+      taken.push(await branchAt(page, (0.97 + i * 0.377) % 1));
+      await page.waitForTimeout(lookMs);
+      await page.getByRole('button', { name: 'First way' }).click();
+    }
+    await page.waitForTimeout(lookMs);
+    const back = summarise(taken.map(({ backMs }) => backMs));
+    const branch = summarise(taken.map(({ branchMs }) => branchMs));
+    const reference = summarise([await reload(page)]);
+    const { date, browser, cores, loadBefore } = machine;
+    const text = [
+      `${date}, ${browser}, ${cores} cores, load before ${loadBefore.toFixed(2)}`,
+      '',
+      `ms ${' '.repeat(21)}p50    max`,
+      line('back to a moment', back),
+      line('a branch', branch),
+      line('a reload', reference),
+      `the worst branch takes ${(branch.max / reference.max).toFixed(2)} of a reload`,
+    ];
+    process.stdout.write(
+      values.json ? `${JSON.stringify({ machine, back, branch, reference })}\n` : `${text.join('\n')}\n`,
+    );
+  } finally {
+    await profile.close();
+  }
+}
+
+main(process.argv.slice(2)).catch((error: unknown) => {
+  console.error(error);
+  process.exitCode = 1;
+});
