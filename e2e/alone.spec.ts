@@ -3,6 +3,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
+import { quorateVersion } from '@quorate/shared/core';
 import { beginningOf, exerciseNames, exercises } from '../client/src/exercises/index.js';
 import { solutions } from '../client/src/exercises/testing/tries.js';
 import { startFirefox } from './support/firefox.js';
@@ -46,7 +47,8 @@ test('the solo lab opens from a disk without a network, and an exercise is solve
   await expect(page.getByText('Solved.')).toBeVisible();
 
   await page.goto(`${file}?answers`);
-  const answer = (moves: string, name: string) => `quorate-1 nobodyWins ${moves} | ${name} | two of four |`;
+  const answer = (moves: string, name: string) =>
+    `quorate-${quorateVersion} nobodyWins ${moves} | ${name} | two of four |`;
   await page.getByLabel(/^Paste/).fill(`${answer('1.3.2.0', 'Zoe')} ${answer('1', 'Tom')}`);
   await expect(page.getByRole('row', { name: /Zoe/ }).getByText('solved', { exact: true })).toBeVisible();
   await expect(page.getByRole('row', { name: /Tom/ }).getByText('not solved')).toBeVisible();

@@ -5,10 +5,10 @@ import { broughtHome } from './live/home-page.js';
 import { Desk } from './live/homework-desk.js';
 import { otherMaker, signed } from './live/made-by.js';
 import { showingTheWay } from './live/on-the-way.js';
-import { playerName, seedOfPlayer } from './live/player.js';
+import { classOfPlayer, playerName } from './live/player.js';
 import { classWith } from './live/solo-app.js';
 import { HomeError, readHome } from './solo/taken-home.js';
-import { classFromHome, type VirtualClass } from './solo/virtual-class.js';
+import type { VirtualClass } from './solo/virtual-class.js';
 import { restoreLanguage, runStrings, strings } from './strings/index.js';
 import { type App, mount, mountNode, mountRecorded, type NodeRun, onDropped } from './views/index.js';
 
@@ -32,7 +32,7 @@ async function playAlone(element: Element): Promise<void> {
     const home = readHome(brought);
     const tabs = home.nodes.filter(({ was }) => was !== 'closed').length;
     const name = params.get('name') ?? playerName();
-    const begin = (of: string) => classFromHome(home, seedOfPlayer(of));
+    const begin = (of: string) => classOfPlayer(home, of);
     const desk =
       home.homework === null ? null : new Desk(name, home.homework, home, begin, triesIn(params) - 1);
     return playFreely(tabs, () => begin(name), show, desk);

@@ -1,4 +1,4 @@
-import { AnswerLines } from '../course/answer-lines.js';
+import { readLines, type Unread, writeLine } from '../course/answer-lines.js';
 import { type ExerciseName, exerciseNames, exercises } from './all.js';
 
 /** What somebody has solved at home, and why it worked, in their words. */
@@ -10,27 +10,25 @@ export type Answer = {
   readonly why: string;
 };
 
-/** The version of these lines, and so of the exercises. */
-const lines = new AnswerLines('quorate-1');
 /** More moves than that solve nothing that fewer would not. */
 export const movesMax = 50;
 
 /** An answer as one line of text. */
 export function writeAnswer({ exercise, moves, name, why }: Answer): string {
-  return lines.write({ done: `${exercise} ${moves.join('.')}`, name, why });
+  return writeLine({ task: exercise, done: moves.join('.'), name, why });
 }
 
-/** All answers in what a teacher has pasted, each once, and how many could not be read. */
+/** All answers in what a teacher has pasted, each once, and whose could not be read. */
 export function readAnswers(pasted: string): {
   readonly answers: readonly Answer[];
-  readonly unread: number;
+  readonly unread: readonly Unread[];
 } {
-  return lines.read(pasted, ({ done, name, why }) => {
-    const [, named, moves = ''] = /^(\w+)\s+(\d(?:\.\d)*)$/.exec(done) ?? [];
-    const exercise = exerciseNames.find((each) => each === named);
-    const made = moves.split('.').map(Number);
-    if (exercise === undefined || made.length > movesMax) return null;
-    if (made.some((move) => exercises[exercise].moves[move] === undefined)) return null;
-    return { exercise, moves: made, name, why };
+  return readLines(pasted, ({ task, done, name, why }) => {
+    const exercise = exerciseNames.find((each) => each === task);
+    if (exercise === undefined) return 'otherTask';
+    const moves = done.split('.').map(Number);
+    const isMove = (move: number): boolean => exercises[exercise].moves[move] !== undefined;
+    const isDone = /^\d(?:\.\d)*$/.test(done) && moves.length <= movesMax && moves.every(isMove);
+    return isDone ? { exercise, moves, name, why } : 'damaged';
   });
 }

@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals';
+import type { Unread } from '../course/answer-lines.js';
 import {
   type Answer,
   Attempt,
@@ -21,7 +22,7 @@ import { SoloApp } from './solo-app.js';
 /** A class of one's own with something to bring about. Its address holds the moment. */
 export class ExerciseApp extends SoloApp {
   readonly #exercise = signal<Exercising | null>(null);
-  readonly #unread = signal(0);
+  readonly #unread = signal<readonly Unread[]>([]);
   readonly #answers = signal<readonly HandedIn[] | null>(null);
   /** What those moves come to that somebody has handed in, by their address. */
   readonly #played = new Map<string, boolean>();
@@ -83,7 +84,8 @@ export class ExerciseApp extends SoloApp {
     this.#answers.value = this.#read.map((answer) => {
       const { name, why, exercise } = answer;
       const address = exerciseSearch({ ...answer, tries: 1 });
-      return { name, why, exercise, address, isSolved: this.#played.get(address) ?? null };
+      // Of so few moves many find the same.
+      return { name, why, exercise, address, isSolved: this.#played.get(address) ?? null, sameAs: [] };
     });
   }
 

@@ -66,6 +66,7 @@ export class FreePlay {
       branches: this.#told,
       isTooLong: this.#isTooLong,
       behindMs: () => this.#app?.behindMs() ?? 0,
+      beganMs: () => this.#app?.beganMs() ?? 0,
       done: () => (branches.play?.deeds ?? []).filter(isChange),
       goOnFrom: (wallMs) => go(branches.goOnFrom(this.#app?.momentAt(wallMs) ?? 0)),
       leaveOut: (done) => go(branches.leaveOut(done)),

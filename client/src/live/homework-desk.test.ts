@@ -1,28 +1,31 @@
 import { expect, test } from 'vitest';
-import { AnswerLines } from '../course/answer-lines.js';
 import { writeCourse } from '../course/course.js';
 import { Play } from '../course/play.js';
 import { takeHome } from '../solo/take-home.js';
 import type { TakenHome } from '../solo/taken-home.js';
 import { leaderOf } from '../solo/testing/lesson.js';
-import { classFromHome, virtualClass } from '../solo/virtual-class.js';
+import { virtualClass } from '../solo/virtual-class.js';
+import type { VirtualTab } from '../solo/virtual-tab.js';
 import { cutsBetween, type Goal, goalsFrom, hear, noStory } from '../story/index.js';
 import { Desk } from './homework-desk.js';
-import { seedOfPlayer } from './player.js';
+import { classOfPlayer } from './player.js';
 
-/** A class whose leader has just written `pizza`, taken home by the host. `isCrashed`: it was cut off then, and has crashed. */
-async function taken(isCrashed = false) {
+/** A class whose leader has just written `pizza`, taken home by the host. `isCrashed`: it was cut off then, and has crashed. `isOwn`: it has said it itself. */
+async function taken(isCrashed = false, isOwn = true) {
   const lesson = virtualClass(5, 3);
   const { quorate } = lesson.host;
   lesson.host.room.trace.look('run');
   await lesson.answer(quorate.start({ protocol: 'raft' }));
   const leader = leaderOf(lesson, lesson.tabs);
-  await lesson.answer(leader.quorate.broadcast('hello'));
+  const author = isOwn ? leader : (lesson.tabs.find((tab) => tab !== leader) ?? expect.fail());
+  await lesson.answer(author.quorate.broadcast('hello'));
   await lesson.answer(quorate.pace.set(1 / 20));
   const others = lesson.tabs.map(({ id }) => id).filter((id) => id !== leader.id);
   if (isCrashed) await lesson.answer(quorate.faults.set(cutsBetween([leader.id], others)));
+  // Its status is a moment behind.
+  lesson.advance(500);
   const { lastIndex } = leader.quorate.status();
-  leader.quorate.broadcast('pizza').catch(() => undefined);
+  author.quorate.broadcast('pizza').catch(() => undefined);
   lesson.until(() => (leader.quorate.status().lastIndex ?? 0) > (lastIndex ?? 0));
   if (isCrashed) {
     lesson.advance(1_000);
@@ -34,16 +37,17 @@ async function taken(isCrashed = false) {
     home = takeHome(lesson.host.room, (node) => node.slice(0, 4))?.home ?? null;
     return home !== null;
   });
-  const found: TakenHome = home ?? expect.fail();
-  const begin = (name: string) => classFromHome(found, seedOfPlayer(name));
+  const taken: TakenHome = home ?? expect.fail();
+  const found: TakenHome = { ...taken, homework: { goal: { kind: 'struck', word: 'pizza' }, note: '' } };
+  const begin = (name: string) => classOfPlayer(found, name);
   const deskOf = (name: string, goal: Goal = { kind: 'struck', word: 'pizza' }, failures = 0) =>
     new Desk(name, { goal, note: '' }, found, begin, failures);
   const playOf = (name: string): Play => {
     const play = new Play(begin(name));
-    play.listen(null);
+    play.listen();
     return play;
   };
-  return { leader: leader.id, others, playOf, deskOf, told: quorate.trace() };
+  return { leader: leader.id, author: author.id, others, playOf, deskOf, told: quorate.trace() };
 }
 
 /** Lets time pass until the desk finds it done. */
@@ -85,17 +89,28 @@ test('homework is done once the class comes to it, and what is handed in is play
 
   // What can't be done ends nothing.
   const teacher = deskOf('');
-  const impossible = new AnswerLines('quorate-home-1').write({
-    done: writeCourse({ nowMs: 9_000, deeds: [{ atMs: 5_000, action: 'groups.show', given: ['no run'] }] }),
-    name: 'Lea',
-    why: 'why not',
+  const cantBeDone = writeCourse({
+    nowMs: 9_000,
+    deeds: [{ atMs: 5_000, action: 'groups.show', given: ['no run'] }],
   });
+  const impossible = solved.replace(/\S+ \| Zoe/, `${cantBeDone} | Lea`);
   teacher.readAnswers(`${impossible}\n> ${solved.replace(/(.{60})/g, '$1\n')}`);
   const judged = () => teacher.answers.value?.map(({ name, isSolved }) => [name, isSolved]);
   await expect.poll(judged, { timeout: 60_000 }).not.toContainEqual([expect.any(String), null]);
   expect(judged()).toEqual([
     ['Lea', false],
     ['Zoe', true],
+  ]);
+
+  // A line that was copied is shown as such, and one for other homework is not judged.
+  teacher.readAnswers(`${solved} ${solved.replace('| Zoe |', '| Tom |')} ${impossible}`);
+  expect(teacher.answers.value?.map(({ sameAs }) => sameAs)).toEqual([['Tom'], ['Zoe'], []]);
+  teacher.readAnswers('');
+  const other = deskOf('', { kind: 'leads', node: leader });
+  other.readAnswers(solved);
+  expect([other.answers.value, other.unread.value]).toMatchObject([
+    [],
+    [{ name: 'Zoe', because: 'otherTask' }],
   ]);
 });
 
@@ -145,4 +160,31 @@ test('a word is offered to be saved where nobody would by itself, and to say it 
   await Promise.all([play.quorate.calm(), play.pass(15_000)]);
   desk.look(play);
   expect([desk.standing.value, desk.setback.value?.kind]).toEqual(['lost', 'struck']);
+});
+
+test.each([true, false])(
+  'who follows the hint strikes a word out; the leader has said it: %s',
+  async (isOwn) => {
+    const { leader, author, others, playOf, deskOf } = await taken(false, isOwn);
+    const [desk, play] = [deskOf('Zoe'), playOf('Zoe')];
+    const { quorate } = play;
+    await Promise.all([
+      quorate.crash(author),
+      quorate.faults.set(cutsBetween([leader], others)),
+      play.pass(500),
+    ]);
+    await Promise.all([quorate.resume(), play.pass(500)]);
+    const leads = (tab: VirtualTab): boolean => tab.id !== leader && tab.quorate.status().role === 'leader';
+    play.lesson.until(() => play.lesson.tabs.some(leads));
+    await Promise.all([quorate.calm(), play.pass(15_000)]);
+    desk.look(play);
+    expect(desk.standing.value).toBe('reached');
+  },
+);
+
+test('each name has its own beginning: who plays whom is drawn from it', async () => {
+  const { leader, playOf } = await taken();
+  const leads = (name: string) => playOf(name).lesson.tabs.find(({ id }) => id === leader)?.name;
+  expect(leads('Zoe')).toBe(leads('Zoe'));
+  expect(new Set(['Zoe', 'Tom', 'Lea', 'Jun'].map(leads)).size).toBeGreaterThan(1);
 });

@@ -1,5 +1,6 @@
 import { type Signal, signal } from '@preact/signals';
-import { AnswerLines } from '../course/answer-lines.js';
+import { nextUint32, seedRandom } from '@quorate/shared/core';
+import { readLines, type Unread, writeLine } from '../course/answer-lines.js';
 import { type Course, isChange, readCourse, writeCourse } from '../course/course.js';
 import { GoalWatch, type Standing } from '../course/goal.js';
 import { Play } from '../course/play.js';
@@ -11,7 +12,6 @@ import { beginAgain, courseHash } from './alone-address.js';
 import { signed } from './made-by.js';
 import { rememberPlayer } from './player.js';
 
-const lines = new AnswerLines('quorate-home-1');
 /** So much of a class's time passes at once, before the page has its turn. */
 const atOnceMs = 1_000;
 
@@ -25,10 +25,12 @@ export class Desk implements HomeworkDesk {
   readonly standing = signal<Standing>('open');
   readonly setback = signal<Setback | null>(null);
   readonly failures = signal(0);
-  readonly unread = signal(0);
+  readonly unread = signal<readonly Unread[]>([]);
   readonly answers: Signal<readonly HandedIn[] | null> = signal(null);
   readonly #begin: (name: string) => VirtualClass;
   readonly #home: TakenHome;
+  /** By this word answers say which homework they are for. */
+  readonly #task: string;
   readonly #watches = new WeakMap<Play, GoalWatch>();
   /** Of all branches. What happened before they parted is one. */
   readonly #setbacks = new Set<string>();
@@ -52,6 +54,7 @@ export class Desk implements HomeworkDesk {
     this.note = note;
     this.#begin = begin;
     this.#home = home;
+    this.#task = `home-${nextUint32(seedRandom(1, JSON.stringify([home.run.id, home.dateMs, goal]))).toString(36)}`;
     this.failures.value = failures;
   }
 
@@ -79,13 +82,14 @@ export class Desk implements HomeworkDesk {
   handIn(why: string): string {
     return this.#solved === null
       ? ''
-      : lines.write({ done: writeCourse(this.#solved), name: this.name, why });
+      : writeLine({ task: this.#task, done: writeCourse(this.#solved), name: this.name, why });
   }
 
   readAnswers(pasted: string): void {
-    const { answers, unread } = lines.read(pasted, ({ done, name, why }): Answer | null => {
-      const course = readCourse(done.replace(/\s+/g, ''));
-      return course === null ? null : { course, name, why };
+    const { answers, unread } = readLines(pasted, ({ task, done, name, why }) => {
+      if (task !== this.#task) return 'otherTask';
+      const course = readCourse(done);
+      return course === null ? 'damaged' : { course, name, why };
     });
     this.unread.value = unread;
     this.#read = answers;
@@ -126,10 +130,15 @@ export class Desk implements HomeworkDesk {
   }
 
   #tell(): void {
-    this.answers.value = this.#read.map((answer) => {
+    const changes = this.#read.map(({ course }) => JSON.stringify(course.deeds.filter(isChange)));
+    this.answers.value = this.#read.map((answer, i) => {
       const { name, why } = answer;
       const address = addressOf(answer);
-      return { exercise: null, name, why, address, isSolved: this.#played.get(address) ?? null };
+      const others = this.#read.filter((other, k) => changes[k] === changes[i] && other.name !== name);
+      const sameAs = answer.course.deeds.some(isChange)
+        ? [...new Set(others.map((other) => other.name))]
+        : [];
+      return { exercise: null, name, why, address, isSolved: this.#played.get(address) ?? null, sameAs };
     });
   }
 }

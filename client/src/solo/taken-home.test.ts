@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { reduce } from '../views/model/reduce.js';
+import { emptyView } from '../views/model/state.js';
 import { takeHome, writeHome } from './take-home.js';
 import { HomeError, idOf, readHome, type TakenHome } from './taken-home.js';
 import { classFromHome, type VirtualClass, virtualClass } from './virtual-class.js';
@@ -118,4 +120,33 @@ test('what was saved and is no run, or another version’s, is refused in words'
   for (const bad of [new Uint8Array(), saved.slice(0, 900), saved.map((byte) => byte ^ 1)])
     expect(() => readHome(bad)).toThrow(HomeError);
   expect(() => readHome(writeHome({ ...taken, nodes: [] }))).toThrow('damaged');
+});
+
+test('messages that were under way are seen at home, and one can be lost; so is who led before', async () => {
+  const lesson = virtualClass(3, 1);
+  const { quorate } = lesson.host;
+  lesson.host.room.trace.look('run');
+  await lesson.answer(quorate.start({ protocol: 'raft' }));
+  await lesson.answer(quorate.pace.set(1 / 20));
+  const viewOf = ({ host }: VirtualClass, untilMs = Number.POSITIVE_INFINITY) => {
+    const events = host.quorate.trace().filter(({ wallMs }) => wallMs <= untilMs);
+    const { run } = host.quorate.status();
+    return reduce(emptyView(run), { run, events, nowMs: host.room.page.wallMs(), isOneClock: true });
+  };
+  const waiting = (of: VirtualClass) =>
+    [...viewOf(of).flights.values()].filter(({ end }) => end === 'waiting');
+  lesson.until(() => viewOf(lesson).story.moments.some(({ kind }) => kind === 'leads'));
+  lesson.advance(2_000);
+  const ledMs = lesson.host.room.page.wallMs();
+  lesson.until(() => waiting(lesson).length > 0);
+  const home = classFromHome(await takenFrom(lesson, 0), 2);
+  home.host.room.trace.look('run');
+  home.advance(1_000);
+  const ids = (of: VirtualClass) => new Set(waiting(of).map(({ id }) => id));
+  expect(ids(home)).toEqual(ids(lesson));
+  const [first = expect.fail()] = waiting(home);
+  await home.answer(home.host.quorate.step({ node: first.to, lose: first.id }));
+  home.until(() => !ids(home).has(first.id));
+  const roles = [...viewOf(home, ledMs).nodes.values()].map(({ observation }) => observation?.role);
+  expect(roles.sort()).toEqual(['follower', 'follower', 'leader']);
 });

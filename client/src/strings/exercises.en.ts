@@ -28,8 +28,16 @@ export const exercisesEn = {
   hint: 'Hint',
   save: 'Take it home',
   saveTitle: 'One file, which opens on any computer, without a network',
-  unread: (n: number) =>
-    `${n === 1 ? 'One line' : `${n} lines`} could not be read here. Homework that you have set is read by the file that you saved for it.`,
+  unread: {
+    damaged: (_version: string): string => 'A part of this line is missing. Ask for it again.',
+    otherTask: (_version: string): string =>
+      'This answers something else. Homework is read by the file that you saved for it, exercises by the solo lab.',
+    otherVersion: (version: string): string =>
+      `Version ${version} of Quorate wrote this. Read it with that one.`,
+    tooMany: (_version: string): string => 'These are too many at once. Paste the rest by itself.',
+  },
+  sameAs: (names: string, more: number) =>
+    `The very same moves at the same moments as ${names}${more > 0 ? ` and ${more} more` : ''}`,
   tooLong: 'That is enough. Begin again.',
   isGone:
     'The page can’t be loaded any more: the laptop that it came from has left. Open the file that you took home.',

@@ -24,7 +24,7 @@ export const homeEn = {
   setWhat: 'What are they to bring about?',
   note: 'Something to add, if you like',
   setHow:
-    'Everybody begins at this moment, and the page says when it is done. What they send you back, the same page reads.',
+    'Everybody begins at this moment, each with other animals for these names, and the page says when it is done. What they send you back, the same page reads.',
   goals: {
     leads: (name: string) => `${name} leads, and not by luck`,
     struck: (word: string) => `${word} is struck out`,
@@ -48,7 +48,7 @@ export const homeEn = {
     turns: (name: string) =>
       `The lead goes round, until it is ${name}’s turn. A leader is missed only when somebody says a word.`,
     struck: (word: string) =>
-      `Cut off those who have ${word}, until one of the others leads. Then repair the links.`,
+      `Whoever said ${word} asks for it again: crash that one. Cut off those who have it, until one of the others leads. Then repair all.`,
     decided: (word: string) =>
       `Restart who has ${word}. Keep the others from a majority of their own until that one leads.`,
   },

@@ -92,6 +92,15 @@ export type HandedIn = {
   readonly address: string;
   /** Whether these moves solve it; null while that is not known. */
   readonly isSolved: boolean | null;
+  /** Others who have done just the same at the very same moments: nobody does that by chance. */
+  readonly sameAs: readonly string[];
+};
+
+/** A line that was pasted, and is no answer for this page: whose, why, and which version has written it. */
+type Unread = {
+  readonly name: string;
+  readonly because: 'damaged' | 'otherTask' | 'otherVersion' | 'tooMany';
+  readonly version: string;
 };
 
 /** What a teacher sets. `note`: in the teacher's words. */
@@ -165,8 +174,7 @@ export interface AnswersDesk {
   handIn(why: string): string;
   /** What a teacher has read here; null while nobody reads answers. */
   readonly answers: ReadonlySignal<readonly HandedIn[] | null>;
-  /** So many of the lines that were pasted are none that can be read. */
-  readonly unread: ReadonlySignal<number>;
+  readonly unread: ReadonlySignal<readonly Unread[]>;
   /** Reads the answers in whatever was pasted, and plays each. */
   readAnswers(pasted: string): void;
 }
@@ -193,6 +201,8 @@ export interface FreeLab extends AlonePages {
   readonly isTooLong: ReadonlySignal<boolean>;
   /** By how much the class's clock, which `quorate` tells, is behind this page's. */
   behindMs(): number;
+  /** When the class that is shown has begun, by this page's clock. What was before is the past of a live room, and can't go on here. */
+  beganMs(): number;
   /** What has changed the course of the one that is shown, the newest last. */
   done(): readonly Done[];
   /** It is to stand still as soon as one more rule is broken. */

@@ -55,3 +55,9 @@ export function pick<T>(state: RandomState, items: readonly T[]): T {
   if (item === undefined) throw new RangeError('pick needs at least one item');
   return item;
 }
+
+/** The same items in an order of its own. */
+export function shuffled<Item>(state: RandomState, items: readonly Item[]): Item[] {
+  const left = [...items];
+  return items.flatMap(() => left.splice(nextInt(state, 0, left.length - 1), 1));
+}

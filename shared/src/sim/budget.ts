@@ -6,8 +6,8 @@ import {
   nextInt,
   pick,
   seedRandom,
+  shuffled,
 } from '../core/index.js';
-import { shuffled } from './draw.js';
 import { type FinalKind, finalKinds } from './fault-kinds.js';
 
 /**

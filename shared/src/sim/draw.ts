@@ -1,4 +1,4 @@
-import { ln, nextChance, nextFloat, nextInt, power, type RandomState, seedRandom } from '../core/index.js';
+import { ln, nextChance, nextFloat, power, type RandomState, seedRandom } from '../core/index.js';
 
 /** A number in [min, max), all alike. */
 export function between(random: RandomState, min: number, max: number): number {
@@ -13,12 +13,6 @@ export function acrossMagnitudes(random: RandomState, min: number, max: number):
 /** A time with the given mean, from nearly nothing to three times as long. */
 export function around(random: RandomState, meanMs: number): number {
   return Math.min(3 * meanMs, -ln(1 - nextFloat(random)) * meanMs);
-}
-
-/** The same items in an order of its own. */
-export function shuffled<Item>(random: RandomState, items: readonly Item[]): Item[] {
-  const left = [...items];
-  return items.flatMap(() => left.splice(nextInt(random, 0, left.length - 1), 1));
 }
 
 /**

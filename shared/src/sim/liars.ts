@@ -6,10 +6,10 @@ import {
   nextUint32,
   pick,
   seedRandom,
+  shuffled,
 } from '../core/index.js';
 import { type LiarSpec, type Strategy, strategiesIn } from '../faults/index.js';
 import type { FaultBudget } from './budget.js';
-import { shuffled } from './draw.js';
 
 /** Who lies in a run, and how. */
 export type Liars = ReadonlyMap<NodeId, LiarSpec>;

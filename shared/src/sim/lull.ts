@@ -7,8 +7,9 @@ import {
   pick,
   type RandomState,
   seedRandom,
+  shuffled,
 } from '../core/index.js';
-import { between, shuffled } from './draw.js';
+import { between } from './draw.js';
 import { type NetworkConditions, perfectNetwork } from './network.js';
 import type { VirtualNode } from './node.js';
 import type { LinkName } from './partitions.js';

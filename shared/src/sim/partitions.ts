@@ -1,5 +1,12 @@
-import { crashesTolerated, type NodeId, nextChance, nextInt, pick, type RandomState } from '../core/index.js';
-import { shuffled } from './draw.js';
+import {
+  crashesTolerated,
+  type NodeId,
+  nextChance,
+  nextInt,
+  pick,
+  type RandomState,
+  shuffled,
+} from '../core/index.js';
 
 export const partitionShapes = [
   'split',

@@ -165,6 +165,7 @@ export class LabWorker {
         begin(host);
         // Nobody has heard here what it told there.
         host.keyframe();
+        for (const { run } of image.runs) host.run(run)?.retellArrivals();
       }),
     );
   }

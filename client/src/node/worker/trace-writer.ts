@@ -1,3 +1,4 @@
+import { serverInstance } from '@quorate/shared/core';
 import { kindOf, type TraceEvent } from '@quorate/shared/trace';
 
 /**
@@ -22,6 +23,8 @@ export class TraceWriter {
   #number = 0;
   /** The last place of which this node has told the words, and has not shown yet that they are decided; 0 for none. */
   #toldUpTo = 0;
+  /** The server has told of another role, and not shown its state since. */
+  #hasNewRole = false;
 
   constructor(life: number, encode: (events: readonly TraceEvent[]) => Uint8Array) {
     this.#life = life;
@@ -37,7 +40,10 @@ export class TraceWriter {
     this.#number += 1;
     const story: TraceEvent[] = [];
     const noise: TraceEvent[] = [];
-    for (const event of events) (isStory(event) || this.#isOfWords(event) ? story : noise).push(event);
+    for (const event of events) {
+      const reasons = [isStory(event), this.#isOfWords(event), this.#isOfRole(event)];
+      (reasons.includes(true) ? story : noise).push(event);
+    }
     return {
       life: this.#life,
       number: this.#number,
@@ -57,6 +63,14 @@ export class TraceWriter {
       return false;
     this.#toldUpTo = 0;
     return true;
+  }
+
+  /** The first state after another role. Whoever comes late and goes back would see nodes that nobody has heard of. */
+  #isOfRole({ type, instance }: TraceEvent): boolean {
+    if (instance !== serverInstance || (type !== 'role' && type !== 'state')) return false;
+    const isFirst = type === 'state' && this.#hasNewRole;
+    this.#hasNewRole = type === 'role';
+    return isFirst;
   }
 }
 

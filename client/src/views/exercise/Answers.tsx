@@ -1,6 +1,9 @@
 import { runStrings } from '../../strings/index.js';
 import type { AnswersDesk, HandedIn } from '../app.js';
 
+/** Of those who have done the same. */
+const namedMax = 3;
+
 /** For teachers: what came back, as a table in which each answer can be played. */
 export function Answers({
   lab,
@@ -10,6 +13,7 @@ export function Answers({
   readonly answers: readonly HandedIn[];
 }) {
   const text = runStrings.value.exercises;
+  const unread = lab.unread.value;
   return (
     <main class="front answers">
       <h1>{text.answers}</h1>
@@ -17,12 +21,7 @@ export function Answers({
         {text.paste}
         <textarea rows={5} onInput={({ currentTarget }) => lab.readAnswers(currentTarget.value)} />
       </label>
-      {lab.unread.value > 0 && (
-        <p class="why" role="status">
-          {text.unread(lab.unread.value)}
-        </p>
-      )}
-      {answers.length > 0 && (
+      {answers.length + unread.length > 0 && (
         <table>
           <thead>
             <tr>
@@ -34,7 +33,7 @@ export function Answers({
             </tr>
           </thead>
           <tbody>
-            {answers.map(({ name, exercise, address, why, isSolved }, i) => (
+            {answers.map(({ name, exercise, address, why, isSolved, sameAs }, i) => (
               <tr key={i}>
                 <td>{name}</td>
                 <td>
@@ -42,8 +41,26 @@ export function Answers({
                     {exercise === null ? runStrings.value.home.homework : text.titles[exercise]}
                   </a>
                 </td>
-                <td>{isSolved === null ? '…' : isSolved ? text.isSolved : text.isNotSolved}</td>
+                <td>
+                  {isSolved === null ? '…' : isSolved ? text.isSolved : text.isNotSolved}
+                  {sameAs.length > 0 && (
+                    <div class="why">
+                      {text.sameAs(
+                        sameAs.slice(0, namedMax).join(', '),
+                        Math.max(0, sameAs.length - namedMax),
+                      )}
+                    </div>
+                  )}
+                </td>
                 <td>{why}</td>
+              </tr>
+            ))}
+            {unread.map(({ name, because, version }, i) => (
+              <tr key={`unread ${i}`}>
+                <td>{name === '' ? '?' : name}</td>
+                <td class="why" colSpan={text.columns.length - 1}>
+                  {text.unread[because](version)}
+                </td>
               </tr>
             ))}
           </tbody>

@@ -1,6 +1,7 @@
 import { electionOf, type Goal, placeOfSetback, replayOf, type Setback } from '../../story/index.js';
 import { isolated, quoted, runStrings } from '../../strings/index.js';
 import type { HomeworkDesk } from '../app.js';
+import { labAt } from '../model/clock.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useScreen } from '../screen.js';
@@ -18,27 +19,40 @@ export function Homework() {
   const standing = desk.standing.value;
   return (
     <div class="homework">
-      <p>
+      <p class="homework-goal">
         {text.homework}:{' '}
         <strong>
           <Sentence text={goalText(desk.goal, (id) => screen.nameOf(id))} />
-        </strong>{' '}
-        {desk.note}
+        </strong>
       </p>
+      {standing !== 'reached' && <Player lab={desk} />}
+      {desk.note !== '' && <p class="homework-note">{desk.note}</p>}
       <Outcome desk={desk} />
+      {standing === 'reached' && <HandIn lab={desk} />}
+    </div>
+  );
+}
+
+/** What is seldom needed, below the picture. */
+export function HomeworkButtons() {
+  const screen = useScreen();
+  const text = runStrings.value.exercises;
+  const desk = useDesk();
+  if (desk === null) return null;
+  return (
+    <div class="homework-buttons">
       <Button kind="quiet" onClick={() => desk.again()}>
-        {runStrings.value.exercises.again}
+        {text.again}
       </Button>
       <Button
         kind="quiet"
-        title={runStrings.value.exercises.answersTitle}
+        title={text.answersTitle}
         onClick={() => {
           screen.overlay.value = 'answers';
         }}
       >
-        {runStrings.value.exercises.answers}
+        {text.answers}
       </Button>
-      {standing === 'reached' ? <HandIn lab={desk} /> : <Player lab={desk} />}
     </div>
   );
 }
@@ -67,6 +81,7 @@ function Outcome({ desk }: { readonly desk: HomeworkDesk }) {
             <Sentence text={why(setback)} />
           </p>
           <ShowHow setback={setback} />
+          {standing === 'lost' && <Button onClick={() => desk.again()}>{exercises.again}</Button>}
         </>
       )}
       {standing !== 'reached' && (
@@ -89,9 +104,11 @@ function ShowHow({ setback }: { readonly setback: Setback }) {
   const screen = useScreen();
   const { story, clock } = screen.store.now.value;
   const replay = replayOf(story.moments, placeOfSetback(story.moments, setback), clock.pace);
-  if (replay === null) return null;
+  const { lab } = screen.app;
+  if (replay === null || lab?.exercise !== null) return null;
   const show = (): void => {
-    screen.replay(replay);
+    // What was before, in class, nobody can change.
+    screen.replay({ ...replay, fromMs: Math.max(replay.fromMs, labAt(clock, lab.beganMs())) });
     // On a phone the picture stands below the screen's end.
     document.querySelector('.arena')?.scrollIntoView({ block: 'nearest' });
   };

@@ -1,4 +1,5 @@
 import { runStrings } from '../../strings/index.js';
+import { HomeworkButtons } from '../exercise/Homework.js';
 import { GroupBar } from '../groups/GroupBar.js';
 import { Overview } from '../groups/Overview.js';
 import { Tabs } from '../parts/Tabs.js';
@@ -43,6 +44,7 @@ export function Laptop() {
           />
         </div>
         {app.recorded === undefined && <Setups />}
+        <HomeworkButtons />
         <PanelButtons />
       </div>
       <EdgePanel />
