@@ -20,11 +20,12 @@ export const homeEn = {
   gone: 'The page can’t be had any more: the server that it comes from has left.',
   noScriptsLink: 'Or open it here:',
   homework: 'Homework',
+  forTeachers: 'For teachers',
   set: 'Set it as homework',
   setWhat: 'What are they to bring about?',
   note: 'Something to add, if you like',
   setHow:
-    'Everybody begins at this moment, each with other animals for these names, and the page says when it is done. What they send you back, the same page reads.',
+    'Everybody begins at this moment, each with other animals for these names, and the page says when it is done. What they send you back, the same page reads: “For teachers”.',
   goals: {
     leads: (name: string) => `${name} leads, and not by luck`,
     struck: (word: string) => `${word} is struck out`,

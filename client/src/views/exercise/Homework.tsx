@@ -19,40 +19,27 @@ export function Homework() {
   const standing = desk.standing.value;
   return (
     <div class="homework">
-      <p class="homework-goal">
-        {text.homework}:{' '}
-        <strong>
-          <Sentence text={goalText(desk.goal, (id) => screen.nameOf(id))} />
-        </strong>
-      </p>
+      <div class="homework-goal">
+        <p>
+          {text.homework}:{' '}
+          <strong>
+            <Sentence text={goalText(desk.goal, (id) => screen.nameOf(id))} />
+          </strong>
+        </p>
+        {desk.note !== '' && <p class="homework-note">{desk.note}</p>}
+      </div>
       {standing !== 'reached' && <Player lab={desk} />}
-      {desk.note !== '' && <p class="homework-note">{desk.note}</p>}
-      <Outcome desk={desk} />
-      {standing === 'reached' && <HandIn lab={desk} />}
-    </div>
-  );
-}
-
-/** What is seldom needed, below the picture. */
-export function HomeworkButtons() {
-  const screen = useScreen();
-  const text = runStrings.value.exercises;
-  const desk = useDesk();
-  if (desk === null) return null;
-  return (
-    <div class="homework-buttons">
-      <Button kind="quiet" onClick={() => desk.again()}>
-        {text.again}
-      </Button>
       <Button
         kind="quiet"
-        title={text.answersTitle}
+        title={runStrings.value.exercises.answersTitle}
         onClick={() => {
           screen.overlay.value = 'answers';
         }}
       >
-        {text.answers}
+        {text.forTeachers}
       </Button>
+      <Outcome desk={desk} />
+      {standing === 'reached' && <HandIn lab={desk} />}
     </div>
   );
 }
@@ -72,6 +59,7 @@ function Outcome({ desk }: { readonly desk: HomeworkDesk }) {
   };
   // It changes with all that is done.
   if (lab?.exercise === null) void lab.branches.value;
+  const moves = lab?.exercise === null ? lab.done().length : 0;
   return (
     <div class="homework-outcome" role="status">
       {standing === 'reached' && <p class="solved">{exercises.solved}</p>}
@@ -81,7 +69,6 @@ function Outcome({ desk }: { readonly desk: HomeworkDesk }) {
             <Sentence text={why(setback)} />
           </p>
           <ShowHow setback={setback} />
-          {standing === 'lost' && <Button onClick={() => desk.again()}>{exercises.again}</Button>}
         </>
       )}
       {standing !== 'reached' && (
@@ -92,8 +79,13 @@ function Outcome({ desk }: { readonly desk: HomeworkDesk }) {
               : home.hints[goal.kind](quoted(goal.word))
           }
           failures={desk.failures.value}
-          moves={lab?.exercise === null ? lab.done().length : 0}
+          moves={moves}
         />
+      )}
+      {(moves > 0 || setback !== null) && (
+        <Button kind="quiet" onClick={() => desk.again()}>
+          {exercises.again}
+        </Button>
       )}
     </div>
   );

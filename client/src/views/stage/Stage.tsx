@@ -1,5 +1,4 @@
 import { runStrings } from '../../strings/index.js';
-import { HomeworkButtons } from '../exercise/Homework.js';
 import { GroupBar } from '../groups/GroupBar.js';
 import { Overview } from '../groups/Overview.js';
 import { Tabs } from '../parts/Tabs.js';
@@ -44,7 +43,6 @@ export function Laptop() {
           />
         </div>
         {app.recorded === undefined && <Setups />}
-        <HomeworkButtons />
         <PanelButtons />
       </div>
       <EdgePanel />
