@@ -176,3 +176,86 @@ test('homework opens from a disk without a network in Firefox and in Safari’s 
     await safari.close();
   }
 });
+
+test('homework is set in class, failed and solved at home by its buttons, and read by the teacher @full', async ({
+  browser,
+  server,
+}) => {
+  const context = await browser.newContext(quiet);
+  const tabs = await openRoom(context, server.url, ['kim', 'ada', 'jun', 'minji', 'lea']);
+  const { page } = host(tabs);
+  await page.evaluate((options) => window.quorate.start({ protocol: 'raft', options }), patient);
+  await page.evaluate(() => window.quorate.broadcast('tea'));
+  const led = await page.waitForFunction(() => window.quorate.status().leader);
+  const leader = String(await led.jsonValue());
+  const sayThere = (word: string) =>
+    page.evaluate(
+      ([node = '', value]) => window.quorate.submitAt(node, { op: 'put', path: '/word', value }),
+      [leader, word],
+    );
+  await sayThere('soup');
+  // Its copies are under way for half a minute.
+  await page.evaluate(() => window.quorate.pace.set(1 / 1000));
+  for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().pace < 1);
+  sayThere('pizza').catch(() => undefined);
+  await page.bringToFront();
+  await page.getByRole('region', { name: 'History' }).getByText('pizza').waitFor();
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await page.getByRole('button', { name: 'Take it home' }).first().click();
+  await page.getByText('Set it as homework').first().click();
+  await page.getByLabel(/^Something to add/).fill('By Friday.');
+  await page.getByRole('button', { name: 'Set it as homework' }).click();
+  await expect(page.getByText('Homework: pizza is struck out')).toBeVisible();
+  const file = await saved(page);
+  await context.close();
+
+  const permissions = ['clipboard-read', 'clipboard-write'];
+  const atHome = await browser.newContext({ ...quiet, viewport: phone, offline: true, permissions });
+  const home = await openHome(atHome, file);
+  const press = (name: string | RegExp) => home.getByRole('button', { name }).first().click();
+  await home.getByLabel('Your name').fill('Zoe');
+  await home.getByRole('button', { name: 'Begin', exact: true }).click();
+  await expect(home.getByText('Zoe’s class')).toBeVisible();
+  await home.evaluate(() => window.quorate.pace.set(1 / 10));
+  await press('Resume');
+  await expect(home.getByText(/^A majority got pizza/)).toBeVisible({ timeout: 60_000 });
+  await press('Show how');
+  await expect(home.getByRole('button', { name: 'Go on from here' })).toBeVisible();
+  await Promise.all([home.waitForEvent('load'), press('Begin again')]);
+  await home.waitForFunction(() => window.quorate?.status().leader);
+
+  // As the hint says.
+  await home.evaluate(() => window.quorate.pace.set(1 / 10));
+  const { reign } = await home.evaluate(() => window.quorate.status());
+  await home.getByText('Try something else').click();
+  await press('Cut the leader off');
+  await press(/^\w+, leader/);
+  await press(/^Crash$/);
+  await press('Close');
+  await press('Resume');
+  await home.waitForFunction(
+    (before) =>
+      Object.values(window.quorate.status().nodes).some(
+        ({ observation }) => observation.role === 'leader' && observation.reign > before,
+      ),
+    reign ?? 0,
+  );
+  await press('Repair all');
+  await expect(home.getByText('Solved.')).toBeVisible({ timeout: 60_000 });
+  await home.getByText('For your teacher').click();
+  await home.getByLabel(/^Why/).fill('Nobody asked for it again.');
+  await press('Copy');
+  const line = await home.evaluate(() => navigator.clipboard.readText());
+
+  const teacher = await openHome(atHome, file);
+  await teacher.getByRole('button', { name: 'For teachers' }).click();
+  await teacher
+    .getByLabel(/^Paste/)
+    .fill(`${line}\n${line.replace('| Zoe |', '| Tom |')}\n${line.replace(/\S{9} \| Zoe/, ' | Lea')}`);
+  await expect(teacher.getByRole('row', { name: /^Zoe/ })).toContainText(/Homeworksolved/, {
+    timeout: 60_000,
+  });
+  await expect(teacher.getByRole('row', { name: /^Tom/ })).toContainText('same moments as Zoe');
+  await expect(teacher.getByRole('row', { name: /^Lea/ })).toContainText('is missing');
+  await atHome.close();
+});

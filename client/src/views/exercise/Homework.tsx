@@ -28,16 +28,20 @@ export function Homework() {
         </p>
         {desk.note !== '' && <p class="homework-note">{desk.note}</p>}
       </div>
-      {standing !== 'reached' && <Player lab={desk} />}
-      <Button
-        kind="quiet"
-        title={runStrings.value.exercises.answersTitle}
-        onClick={() => {
-          screen.overlay.value = 'answers';
-        }}
-      >
-        {text.forTeachers}
-      </Button>
+      {standing !== 'reached' && (
+        <>
+          <Player lab={desk} />
+          <Button
+            kind="quiet"
+            title={runStrings.value.exercises.answersTitle}
+            onClick={() => {
+              screen.overlay.value = 'answers';
+            }}
+          >
+            {text.forTeachers}
+          </Button>
+        </>
+      )}
       <Outcome desk={desk} />
       {standing === 'reached' && <HandIn lab={desk} />}
     </div>
