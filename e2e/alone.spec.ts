@@ -114,12 +114,31 @@ test('free play goes on from a moment of its past, beside what had come of it, a
   await expect(page.getByRole('heading', { name: /nobody leads|asks for votes/ })).toBeVisible();
   await page.getByRole('button', { name: /Back$/ }).click();
   await page.getByRole('button', { name: /Back$/ }).click();
-  await page.getByRole('button', { name: 'Go on from here' }).click();
+  await expect(page).toHaveURL(/~0:0@/);
+  await page.reload();
+  const goOn = page.getByRole('button', { name: 'Go on from here' });
+  await expect(goOn).toBeEnabled();
+  const place = await goOn.boundingBox();
+  await goOn.click();
   await expect(page.getByRole('button', { name: 'Another way' })).toHaveAttribute('aria-current', 'true');
   await expect(page.getByRole('heading', { name: /leads\.$/ })).toBeVisible();
-  await expect(page).toHaveURL(/~/);
+  // The second half of a double press finds nothing else under the pointer.
+  expect(await goOn.boundingBox()).toEqual(place);
   await page.reload();
   await expect(page.getByRole('heading', { name: /leads\.$/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'First way' })).toBeVisible();
+});
+
+test('an address that was cut short says what to do, above a page that can be used', async ({ page }) => {
+  await page.goto(`${file}?free=3#stage~AQAAAXZ9T01OwkAYXXgH`);
+  await expect(page.getByRole('alert')).toContainText('Copy all of it once more');
+  await expect(page.getByRole('button', { name: /^Start/ })).toBeVisible();
+  // Of five letters, the last is none of Base64.
+  for (const address of ['?name=Zoe#~~AQAAAXZ9', '?name=Tom#~~AQAAA']) {
+    await page.goto(`${file}${address}`);
+    await expect(page.getByRole('alert')).toContainText('ask your teacher for the file');
+    await expect(page.locator('.exercise-moves')).toBeVisible();
+  }
 });
 
 test('it shows a run that is over, saves it and opens it again; a file with a bad line disturbs nothing', async ({
@@ -131,6 +150,11 @@ test('it shows a run that is over, saves it and opens it again; a file with a ba
   await page.goto(`${file}?${new URLSearchParams({ scenario })}`);
   await expect(page.getByRole('alert')).toContainText('expect old is up');
   await expect(page.getByRole('heading', { name: /has crashed, and nobody leads/ })).toBeVisible();
+  // Nothing can be done in it, and nothing is offered.
+  await page.locator('.disc .fill').first().click();
+  await expect(page.getByRole('heading', { name: /^Waiting for/ })).toBeVisible();
+  await expect(page.locator('.inspector').getByRole('button')).toHaveCount(0);
+  await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: 'Events' }).click();
   const saving = page.waitForEvent('download');

@@ -1,4 +1,4 @@
-import { courseIn, nodeRunIn, parseAloneAddress, triesIn } from './live/alone-address.js';
+import { beginning, nodeRunIn, parseAloneAddress, shownIn, triesIn } from './live/alone-address.js';
 import { ExerciseApp } from './live/exercise-app.js';
 import { FreePlay } from './live/free-play.js';
 import { broughtHome } from './live/home-page.js';
@@ -7,7 +7,7 @@ import { otherMaker, signed } from './live/made-by.js';
 import { showingTheWay } from './live/on-the-way.js';
 import { classOfPlayer, playerName } from './live/player.js';
 import { classWith } from './live/solo-app.js';
-import { HomeError, readHome } from './solo/taken-home.js';
+import { HomeError, readHome, type TakenHome } from './solo/taken-home.js';
 import type { VirtualClass } from './solo/virtual-class.js';
 import { restoreLanguage, runStrings, strings } from './strings/index.js';
 import { type App, mount, mountNode, mountRecorded, type NodeRun, onDropped } from './views/index.js';
@@ -27,9 +27,10 @@ async function playAlone(element: Element): Promise<void> {
     takeAway = mount(app, element);
     Object.assign(window, { quorate: app.quorate });
   };
-  const brought = broughtHome();
-  if (brought !== null) {
-    const home = readHome(brought);
+  // Somebody has put another moment into the address, or all of a link that was cut short.
+  addEventListener('hashchange', () => location.reload());
+  const home = await takenHome(element);
+  if (home !== null) {
     const tabs = home.nodes.filter(({ was }) => was !== 'closed').length;
     const name = params.get('name') ?? playerName();
     const begin = (of: string) => classOfPlayer(home, of);
@@ -46,21 +47,42 @@ async function playAlone(element: Element): Promise<void> {
   return playFreely(address.tabs, () => classWith('Kim', 0, address.tabs, true), show);
 }
 
+/** What the page or its address has brought along. Where that can't be read the page says so, and goes on without it. */
+async function takenHome(element: Element): Promise<TakenHome | null> {
+  try {
+    const brought = broughtHome();
+    return brought === null ? null : readHome(brought);
+  } catch (error) {
+    // The second is of letters that are no Base64.
+    if (!(error instanceof HomeError || error instanceof DOMException)) throw error;
+    console.warn('What was taken home can’t be opened:', error.message);
+    await restoreLanguage();
+    element.before(notice(runStrings.peek().home.bad));
+    return null;
+  }
+}
+
 async function playFreely(
   tabs: number,
   begin: () => VirtualClass,
   show: (app: App) => void,
   homework: Desk | null = null,
 ): Promise<void> {
-  const course = courseIn(location.hash) ?? { deeds: [], nowMs: 0 };
+  const shown = shownIn(location.hash);
   await restoreLanguage();
+  if (shown === null) {
+    place?.before(notice(runStrings.peek().branches.damaged));
+    // The screen that it names has nothing to show.
+    history.replaceState(null, '', '#');
+  }
   // A large class, or one that has come far, takes a while.
   const textContent = strings.peek().front.working;
   place?.replaceChildren(Object.assign(document.createElement('p'), { className: 'notice', textContent }));
   await new Promise((resolve) => setTimeout(resolve));
-  // Somebody has put another moment into the address.
-  addEventListener('hashchange', () => location.reload());
-  await new FreePlay(tabs, begin, show, homework, showingTheWay(document.body)).enter(course);
+  await new FreePlay(tabs, begin, show, homework, showingTheWay(document.body)).enter(
+    shown ?? beginning,
+    history.state,
+  );
 }
 
 /** The simulator plays the run: it comes while somebody reads what this is about. */
@@ -125,7 +147,4 @@ async function show(element: Element): Promise<void> {
   return isRecorded ? showRecorded(element) : playAlone(element);
 }
 
-show(place).catch((error: unknown) => {
-  console.error(error);
-  if (error instanceof HomeError) place.textContent = `${runStrings.peek().home.bad} ${error.message}`;
-});
+show(place).catch((error: unknown) => console.error(error));

@@ -23,6 +23,12 @@ export type Branch = {
   readonly play: Play | null;
 };
 
+/** The branches of a page that was loaded anew: where the one that is shown has come from, and all others. */
+export type Ways = {
+  readonly shown: Omit<Branch, 'course' | 'play'>;
+  readonly others: readonly Omit<Branch, 'play'>[];
+};
+
 /** Hears what share of the way to a moment is done, 1 at its end, and may let the page have its turn. `stop`: it is far enough. */
 export type OnTheWay = (share: number) => Promise<'stop' | undefined>;
 
@@ -61,9 +67,11 @@ export class Branches {
     return this.#isComing ? null : (this.#now?.play ?? null);
   }
 
-  /** Comes to where a course has ended. */
-  async enter(course: Course): Promise<void> {
-    await this.#go({ id: 1, from: null, common: 0, leftOut: null, course, play: null });
+  /** Comes to where a course has ended. Without `ways` it is the first and only one. */
+  async enter(course: Course, ways: Ways | null = null): Promise<void> {
+    const { shown, others } = ways ?? { shown: { id: 1, from: null, common: 0, leftOut: null }, others: [] };
+    this.#all = others.map((other) => ({ ...other, play: null }));
+    await this.#go({ ...shown, course, play: null });
   }
 
   /** Begins a branch at this moment, and stands still there. */
@@ -128,7 +136,9 @@ export class Branches {
       // Time passes for whoever looks, and not for what nobody looks at.
       await left?.play.standStill();
       const play = branch.play ?? (await this.#come(branch.course, left?.play ?? null));
+      const isThere = play.nowMs >= branch.course.nowMs;
       if (branch.from !== null) await play.standStill();
+      if (isThere) await this.#takeInHand(branch.from);
       const isLeft = (each: Branch): boolean => each.id === left?.branch.id;
       const others = this.#all.filter(
         (each) => each.id !== branch.id && !(isLeft(each) && this.#isMoment(each)),
@@ -139,6 +149,16 @@ export class Branches {
     } finally {
       this.#isComing = false;
     }
+  }
+
+  /** A branch is held against the one that it has left: that is played again, too, unless somebody won't wait for it. */
+  async #takeInHand(id: number | null): Promise<void> {
+    const branch = this.#all.find((each) => each.id === id);
+    if (branch === undefined || branch.play !== null) return;
+    const play = await this.#come(branch.course, null);
+    if (play.nowMs < branch.course.nowMs) return;
+    await play.standStill();
+    this.#all = this.#all.map((each) => (each === branch ? { ...branch, play } : each));
   }
 
   async #come({ deeds, nowMs }: Course, from: Play | null): Promise<Play> {

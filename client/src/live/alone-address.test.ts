@@ -1,5 +1,14 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { beginAgain, courseHash, homeHash, keepHome, nodeRunIn, parseAloneAddress } from './alone-address.js';
+import {
+  beginAgain,
+  beginning,
+  courseHash,
+  homeHash,
+  keepHome,
+  nodeRunIn,
+  parseAloneAddress,
+  shownIn,
+} from './alone-address.js';
 import { otherMaker, signed } from './made-by.js';
 
 test('the address holds the moment, and what it can’t have is left out', () => {
@@ -50,4 +59,13 @@ test('homework that came by a link stays in the address when it is begun again, 
   expect(address.search).toMatch(/^\?name=Zoe&tries=3/);
   expect(keepHome(address.hash)).toBe('abc');
   expect(keepHome(courseHash({ deeds: [], nowMs: 0 }))).toBe('abc');
+});
+
+test('an address that was cut short is told from one that holds no course', () => {
+  const course = { deeds: [{ atMs: 5, action: 'start', given: [{ protocol: 'raft' }] }], nowMs: 900 };
+  const [, letters = ''] = courseHash(course).split('~');
+  expect(shownIn(`#stage~0:1.5@${letters}`)).toEqual({ course, past: { run: 0, place: 1.5 } });
+  for (let length = 1; length < letters.length; length += 1)
+    expect(shownIn(`#~${letters.slice(0, length)}`)).toBeNull();
+  for (const hash of ['', '#stage', homeHash('abc')]) expect(shownIn(hash)).toBe(beginning);
 });

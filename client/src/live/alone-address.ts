@@ -1,7 +1,7 @@
 import { type Course, readCourse, writeCourse } from '../course/course.js';
 import { type ExerciseName, exerciseNames, exercises, movesMax, nameOf } from '../exercises/index.js';
 import { runStrings } from '../strings/index.js';
-import type { AlonePages, NodeRun } from '../views/index.js';
+import type { AlonePages, LookedAt, NodeRun } from '../views/index.js';
 import { signed } from './made-by.js';
 
 export const tabsInClass = 5;
@@ -58,25 +58,33 @@ export function nodeRunIn(search: string): NodeRun | null {
 /** Behind the screen's name in the fragment, which no server is sent. */
 const courseMark = '~';
 
-/** How far a class has come, as the address has it; null where it says nothing that can be read. */
-export function courseIn(hash: string): Course | null {
-  const [, written] = hash.split(courseMark);
-  return written === undefined ? null : readCourse(written);
+/** Before a course, where its past is looked at: `0:2.5@` is half way from the third moment of the run that is on to the fourth. */
+const pastMark = /^(\d+):([\d.]+)@/;
+
+/** How far a class has come, and what is looked at of it. */
+export type Shown = { readonly course: Course; readonly past: LookedAt | null };
+
+/** What an address holds of a class: its beginning where it says nothing, and null where what it says can't be read. */
+export function shownIn(hash: string): Shown | null {
+  const [, written = ''] = hash.split(courseMark);
+  if (written === '') return beginning;
+  const [mark = '', run, place] = pastMark.exec(written) ?? [];
+  const course = readCourse(written.slice(mark.length));
+  const past = Number(place) >= 0 ? { run: Number(run), place: Number(place) } : null;
+  return course === null ? null : { course, past };
 }
+
+export const beginning: Shown = { course: { deeds: [], nowMs: 0 }, past: null };
 
 /** What an address says of a course, behind all else that it says. */
 export function courseHash(course: Course): string {
   return `#${courseMark}${writeCourse(course)}${home === undefined ? '' : `${courseMark}${home}`}`;
 }
 
-/** The address holds this moment from now on. */
-export function showCourse(course: Course): void {
-  writeHash(`${courseMark}${writeCourse(course)}`);
-}
-
-/** A screen that is made looks for its own name alone. */
-export function hideCourse(): void {
-  writeHash('');
+/** The address holds this moment from now on. `ways` are kept beside it for a reload, and are no part of what is sent to somebody. */
+export function showCourse({ course, past }: Shown, ways: unknown): void {
+  const mark = past === null ? '' : `${past.run}:${Number(past.place.toFixed(5))}@`;
+  writeHash(`${courseMark}${mark}${writeCourse(course)}`, ways);
 }
 
 /** What was taken home and opened by a link, as letters; the address goes on holding it. */
@@ -97,7 +105,7 @@ export function keepHome(hash: string): string | undefined {
 export function beginAgain(name: string, failures: number): void {
   const params = new URLSearchParams({ name, tries: String(failures + 1) });
   history.replaceState(null, '', `${location.pathname}?${params}`);
-  hideCourse();
+  writeHash('', null);
   location.reload();
 }
 
@@ -110,11 +118,11 @@ function urlSafe(letters: string): string {
   return letters.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-function writeHash(course: string): void {
+function writeHash(course: string, state: unknown): void {
   const [screen = ''] = location.hash.split(courseMark);
   const brought = home === undefined ? '' : `${course === '' ? courseMark : ''}${courseMark}${home}`;
   const hash = `${screen || '#'}${course}${brought}`;
-  history.replaceState(history.state, '', `${location.pathname}${signed(location.search)}${hash}`);
+  history.replaceState(state, '', `${location.pathname}${signed(location.search)}${hash}`);
 }
 
 export function exerciseSearch({ exercise, name, moves, tries }: ExerciseAddress): string {

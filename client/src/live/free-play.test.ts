@@ -1,26 +1,31 @@
 import { signal } from '@preact/signals';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { virtualClass } from '../solo/virtual-class.js';
+import { settle } from '../views/branches/pressed-message.js';
+import { standingOf } from '../views/branches/standing.js';
 import type { App } from '../views/index.js';
 import { reducers } from '../views/reducers.js';
 import { Screen } from '../views/screen.js';
-import { courseIn } from './alone-address.js';
+import { loadedReducers, screenOf } from '../views/screens.js';
+import { shownIn } from './alone-address.js';
 import { FreePlay } from './free-play.js';
 import { virtualBrowser } from './testing/virtual-browser.js';
 
 let end: () => void;
 beforeEach(() => {
   end = virtualBrowser();
+  loadedReducers.value = reducers;
   vi.stubGlobal('history', {
     state: null,
-    replaceState: (_state: unknown, _title: string, address: string) => {
+    replaceState: (state: unknown, _title: string, address: string) => {
+      Object.assign(history, { state: structuredClone(state) });
       location.hash = `#${address.split('#')[1]}`;
     },
   });
 });
 afterEach(() => end());
 
-/** A class of so many on a page, and what is shown of it. */
+/** A class of so many on a page that is loaded at this address, and what is shown of it. */
 async function entered(tabs: number) {
   const shown: App[] = [];
   const play = new FreePlay(
@@ -29,13 +34,15 @@ async function entered(tabs: number) {
     (app) => shown.push(app),
   );
   const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
-  await Promise.all([play.enter({ deeds: [], nowMs: 0 }), pass(100)]);
+  const address = shownIn(location.hash);
+  if (address === null) throw new Error('the address can be read');
+  await Promise.all([play.enter(address, history.state), pass(500)]);
   return {
     pass,
     now: () => {
       const [app] = shown.slice(-1);
       if (app?.lab?.exercise !== null) throw new Error('there is a class to play with');
-      return { app, lab: app.lab, quorate: app.quorate };
+      return { app, lab: app.lab, quorate: app.quorate, screen: screenOf(app) };
     },
   };
 }
@@ -43,7 +50,7 @@ async function entered(tabs: number) {
 test('the address holds what was done, and how far the class has come', async () => {
   const { now, pass } = await entered(3);
   await Promise.all([now().quorate.start({ protocol: 'raft' }), pass(6_000)]);
-  const course = courseIn(location.hash);
+  const course = shownIn(location.hash)?.course;
   expect(course?.deeds).toMatchObject([{ action: 'start', given: [{ protocol: 'raft' }] }]);
   expect(course?.nowMs).toBeGreaterThan(4_000);
 });
@@ -98,3 +105,84 @@ test('the class stands still as soon as a rule is broken', async () => {
   expect(quorate.status().paused).toBe(true);
   expect(lab.stopsAtBreak.value).toBe(false);
 });
+
+/** A class of three that has decided on tea, and lost its leader then. */
+async function afterCrash() {
+  const page = await entered(3);
+  const { now, pass } = page;
+  const { quorate, screen } = now();
+  await Promise.all([quorate.start({ protocol: 'raft' }), pass(2_000)]);
+  await Promise.all([quorate.broadcast('tea'), pass(1_000)]);
+  await Promise.all([quorate.crash(quorate.status().leader ?? ''), pass(2_000)]);
+  const crash = now().lab.done().at(-1);
+  if (crash === undefined) throw new Error('somebody was crashed');
+  expect(standingOf(screen)).toBeNull();
+  return { ...page, crash };
+}
+
+test('a branch says what has happened on the way that it has left and not here, also after a reload', async () => {
+  const { now, pass, crash } = await afterCrash();
+  await Promise.all([now().lab.leaveOut(crash), pass(1_000)]);
+  const standing = {
+    said: expect.stringMatching(/There: .* crashed.\. Here that has not/),
+    place: expect.closeTo(1.4, 0),
+  };
+  expect(standingOf(now().screen)).toEqual(standing);
+  const ways = now().lab.branches.value.map(({ id, isShown, change }) => ({ id, isShown, change }));
+  vi.clearAllTimers();
+  const reloaded = (await entered(3)).now();
+  expect(standingOf(reloaded.screen)).toBeNull();
+  await pass(200);
+  expect(reloaded.lab.branches.value).toMatchObject(ways);
+  expect(standingOf(reloaded.screen)).toEqual(standing);
+});
+
+test('the address holds the moment of the past that is looked at, whichever screen is chosen', async () => {
+  const { now, pass } = await afterCrash();
+  const shown = ({ store }: Screen) => store.past.shown.value?.view.story.moments.map(({ kind }) => kind);
+  for (let back = 0; back < 3; back += 1) now().screen.stepBack();
+  await pass(500);
+  expect(shown(now().screen)).toEqual(['leads', 'decided']);
+  now().screen.show('stage');
+  vi.clearAllTimers();
+  expect(shown((await entered(3)).now().screen)).toEqual(['leads', 'decided']);
+});
+
+test('a message of the past is lost in a branch, which says that nothing has come of it', async () => {
+  const { now, pass } = await entered(3);
+  const { quorate, screen } = now();
+  await Promise.all([quorate.start({ protocol: 'raft' }), pass(2_000)]);
+  await Promise.all([quorate.pace.set(1 / 20), pass(1_000)]);
+  await Promise.all([quorate.broadcast('tea'), pass(8_000)]);
+  const sent = screen.store.now.value.landed.findLast(({ info }) => info.entries > 0);
+  if (sent === undefined) throw new Error('tea was sent');
+  screen.goBack(sent.sentMs + 2);
+  await Promise.all([settle(screen, { flight: sent, at: { x: 0, y: 0 } }, 'lose'), pass(1_000)]);
+  expect(now().screen.trouble.value).toBeNull();
+  expect(now().screen.store.now.value.landed).toContainEqual(
+    expect.objectContaining({ id: sent.id, end: 'lost' }),
+  );
+  expect(standingOf(now().screen)).toEqual({
+    said: expect.stringMatching(/^Nothing has come out/),
+    place: null,
+  });
+});
+
+test.each(['raft', 'multi-paxos', 'zab', 'pbft'] as const)(
+  '%s runs on until a word is decided, and then until the next',
+  async (protocol) => {
+    const { now, pass } = await entered(4);
+    const { quorate, screen } = now();
+    const decided = () => [...screen.store.now.value.story.decided.values()].map(({ text }) => text);
+    await Promise.all([quorate.start({ protocol }), pass(500)]);
+    await Promise.all([quorate.step({ until: 'commit' }), pass(1_500)]);
+    expect(quorate.status().paused).toBe(false);
+    screen.say('tea');
+    await pass(1_000);
+    expect([quorate.status().stoppedAt, decided()]).toEqual(['commit', ['tea']]);
+    // In PBFT each replica decides by itself.
+    if (protocol === 'pbft') return;
+    await Promise.all([quorate.step({ until: 'commit' }), pass(1_000)]);
+    expect(quorate.status().paused).toBe(false);
+  },
+);

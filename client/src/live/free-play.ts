@@ -1,10 +1,11 @@
 import { type Signal, signal } from '@preact/signals';
 import { Branches, type OnTheWay } from '../course/branches.js';
-import { type Course, courseMaxMs, isChange } from '../course/course.js';
+import { courseMaxMs, isChange } from '../course/course.js';
 import type { Play } from '../course/play.js';
+import { readWays, writeWays } from '../course/ways.js';
 import type { VirtualClass } from '../solo/virtual-class.js';
-import type { App, Branch, FreeLab } from '../views/index.js';
-import { alonePages, hideCourse, showCourse } from './alone-address.js';
+import { type App, type Branch, type FreeLab, lookAt, lookedAt } from '../views/index.js';
+import { alonePages, type Shown, showCourse } from './alone-address.js';
 import { FreeApp } from './free-app.js';
 import type { Desk } from './homework-desk.js';
 import { inRealTime } from './in-real-time.js';
@@ -23,11 +24,13 @@ const followForMs = { running: 15, still: 35 } as const;
 /** A branch is drawn before a follower begins anew in the place of the one that it has taken. */
 const followAfterMs = 1_500;
 const judgeEveryMs = 100;
-/** Browsers take no more than some addresses a second. */
-const addressEveryMs = 2_000;
+/** Browsers take no more than three addresses a second. */
+const addressEveryMs = 400;
+/** While nothing but time passes, fewer do. */
+const addressOldMs = 2_000;
 const homeworkEveryMs = 500;
 
-/** A class of one's own to play with, and all ways that it has gone, on a page. The address holds the one that is shown, and its moment. */
+/** A class of one's own to play with, and all ways that it has gone, on a page. The address holds the one that is shown, and its moment; a reload finds the others, too. */
 export class FreePlay {
   readonly #lab: FreeLab;
   readonly #show: (app: App) => void;
@@ -40,6 +43,8 @@ export class FreePlay {
   #shownAtMs = 0;
   #broken = 0;
   #deeds = 0;
+  #ways: unknown = null;
+  #written = { what: '', atMs: 0 };
 
   /** `begin`: always the same class. `show` puts an app on the page. */
   constructor(
@@ -80,10 +85,11 @@ export class FreePlay {
     };
   }
 
-  /** Comes to where a course has ended, and has time pass from then on. */
-  async enter(course: Course): Promise<void> {
-    await this.#branches.enter(course);
+  /** Comes to where a course has ended, and has time pass from then on. `ways`: what the page had kept beside its address. */
+  async enter({ course, past }: Shown, ways: unknown = null): Promise<void> {
+    await this.#branches.enter(course, readWays(ways));
     this.#shown();
+    if (past !== null && this.#app !== null) lookAt(this.#app, past);
     const { scheduler } = browserPage;
     inRealTime(scheduler, async (ms) => {
       await this.#app?.pass(ms);
@@ -103,12 +109,20 @@ export class FreePlay {
       this.#stopsAtBreak.value = false;
       await this.#branches.play?.quorate.pause();
     });
-    every(addressEveryMs, async () => {
-      const { play } = this.#branches;
-      if (play === null) return;
-      showCourse(play);
-      this.#isTooLong.value = play.nowMs > courseMaxMs;
-    });
+    every(addressEveryMs, async () => this.#writeAddress());
+  }
+
+  #writeAddress(): void {
+    const app = this.#app;
+    if (app === null) return;
+    const { play } = app;
+    const past = lookedAt(app);
+    const what = JSON.stringify([this.#branches.current, play.deeds.length, past]);
+    const atMs = browserPage.scheduler.now();
+    if (what === this.#written.what && atMs - this.#written.atMs < addressOldMs) return;
+    this.#written = { what, atMs };
+    showCourse({ course: play, past }, this.#ways);
+    this.#isTooLong.value = play.nowMs > courseMaxMs;
   }
 
   #countBroken(): number {
@@ -131,9 +145,9 @@ export class FreePlay {
     const app = this.#app;
     if (app === null) return;
     this.#tell();
-    hideCourse();
     this.#show(app);
-    showCourse(app.play);
+    this.#ways = writeWays(this.#branches.all, this.#branches.current);
+    this.#writeAddress();
     this.#shownAtMs = browserPage.scheduler.now();
   }
 

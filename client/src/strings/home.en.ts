@@ -55,7 +55,7 @@ export const homeEn = {
   },
   otherVersion: (version: string) =>
     `This address was made with version ${version} of Quorate: here it may come to something else.`,
-  bad: 'What was taken home can’t be opened:',
+  bad: 'What was taken home can’t be opened: it is cut short, or from another version. Copy all of the link once more, or ask your teacher for the file. The exercises below work without it.',
 };
 
 /** Names at home, one for each of a class. */

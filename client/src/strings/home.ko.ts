@@ -56,7 +56,7 @@ export const homeKo: typeof homeEn = {
   },
   otherVersion: (version) =>
     `이 주소는 Quorate ${version} 버전에서 만들어졌어요. 여기서는 다르게 흘러갈 수 있어요.`,
-  bad: '가져온 것을 열 수 없어요:',
+  bad: '가져온 것을 열 수 없어요. 중간에 잘렸거나 다른 버전에서 만든 것이에요. 링크 전체를 다시 복사하거나 선생님께 파일을 받으세요. 아래 연습 문제는 그대로 풀 수 있어요.',
 };
 
 export const animalsKo: typeof animalsEn = [

@@ -20,8 +20,6 @@ export type ProtocolWords = {
   readonly indices: { readonly [index in 'lastIndex' | 'commitIndex' | 'appliedIndex']?: string };
   /** What happens where the lab stops at the next vote. */
   readonly atVote: string;
-  /** The same at the next thing that is agreed on for good. */
-  readonly atCommit: string;
   readonly legend: { readonly [kind: string]: string };
   /** Kinds of messages that this language calls otherwise than their paper. */
   readonly kinds?: { readonly [kind: string]: string };
@@ -62,7 +60,6 @@ export const protocolWordsEn: ProtocolWordsTable = {
     noLeader: 'There is no leader now.',
     waitsForLeader: 'waits: no leader yet',
     atVote: 'a candidate gets a vote',
-    atCommit: 'an entry is committed',
     reign: 'term',
     leader: 'leader',
     indices: { lastIndex: 'lastLogIndex', commitIndex: 'commitIndex', appliedIndex: 'lastApplied' },
@@ -105,7 +102,6 @@ export const protocolWordsEn: ProtocolWordsTable = {
     noLeader: 'There is no leader now.',
     waitsForLeader: 'waits: no leader yet',
     atVote: 'somebody who would lead gets one more promise',
-    atCommit: 'a slot is chosen',
     reign: 'ballot',
     leader: 'leader',
     indices: { lastIndex: 'last slot', commitIndex: 'chosen', appliedIndex: 'applied' },
@@ -147,7 +143,6 @@ export const protocolWordsEn: ProtocolWordsTable = {
     noLeader: 'There is no leader now.',
     waitsForLeader: 'waits: no leader yet',
     atVote: 'somebody who would lead gets one more vote or promise',
-    atCommit: 'a transaction is committed',
     reign: 'epoch',
     leader: 'leader',
     indices: { lastIndex: 'last', commitIndex: 'committed', appliedIndex: 'delivered' },
@@ -193,7 +188,6 @@ export const protocolWordsEn: ProtocolWordsTable = {
     noLeader: 'There is no primary now.',
     waitsForLeader: 'waits: no primary yet',
     atVote: 'a view-change is counted',
-    atCommit: 'an entry is committed',
     reign: 'view',
     leader: 'primary',
     indices: { appliedIndex: 'commands executed' },
@@ -241,7 +235,6 @@ export const protocolWordsEn: ProtocolWordsTable = {
     noLeader: 'Nobody proposes now.',
     waitsForLeader: '',
     atVote: 'a proposer gets an answer',
-    atCommit: 'one more node knows what is chosen',
     reign: 'ballot',
     leader: 'proposer',
     indices: {},

@@ -11,6 +11,7 @@ export const sayEn = {
     'no-leader': 'It can be decided once somebody leads.',
   },
   nobodyLeads: 'Nobody leads now. Your words wait until somebody does.',
+  answerComes: 'It is decided, but the answer has not come yet.',
   noAnswer: (needed: number, of: number) => `No answer yet. It takes ${needed} of ${of} to decide it.`,
   decided: (word: string) => `Your ${word} is decided.`,
   chosenWhy: 'Nothing else can be chosen any more.',

@@ -13,6 +13,7 @@ export const sayKo: typeof sayEn = {
     'no-leader': '새 리더가 나오면 확정할 수 있습니다.',
   },
   nobodyLeads: '지금은 리더가 없습니다. 말을 해도 새 리더가 나올 때까지 대기합니다.',
+  answerComes: '확정되었지만 답이 아직 오지 않았습니다.',
   noAnswer: (needed, of) => `아직 답이 없습니다. ${of}명 중 ${needed}명이 있어야 확정됩니다.`,
   decided: (word) => `내 ${josa(word, '이/가')} 확정되었습니다.`,
   chosenWhy: '이제 다른 값은 결정될 수 없습니다.',

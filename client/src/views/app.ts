@@ -152,11 +152,17 @@ export interface AlonePages {
 /** Something that was done in a class of one's own: a call of `quorate`, as `crash` or `faults.add`. */
 export type Done = { readonly atMs: number; readonly action: string; readonly given: readonly unknown[] };
 
+/** The screens over one way that such a class has gone. */
+export interface BranchApp extends App {
+  /** The moment of the class's clock that was shown at a moment of this page's. */
+  momentAt(wallMs: number): number;
+}
+
 /** One way that such a class has gone. */
 export type Branch = {
   readonly id: number;
   /** Null where it has not been looked at for long. */
-  readonly app: App | null;
+  readonly app: BranchApp | null;
   readonly isShown: boolean;
   /** The one that it has left; null for the first. */
   readonly from: number | null;

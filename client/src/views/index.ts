@@ -24,6 +24,7 @@ export type {
 } from './app.js';
 export type { NodeRun } from './be-node/BeNode.js';
 export { mountNode } from './be-node/mount.js';
+export { type LookedAt, lookAt, lookedAt } from './branches/looked-at.js';
 export { type CheckPage, mountCheck } from './check/mount.js';
 export { keepAwake, staysOn } from './keep-awake.js';
 export { mount } from './mount.js';

@@ -94,6 +94,8 @@ export type Jump = {
 const recordKey = 'quorate.record';
 const panelKey = 'quorate.panel';
 const overviewHash = '#overview';
+/** A class of one writes more behind the screen's name. */
+const screenInHash = /^[^~]*/;
 const sentKept = 5;
 const noCommands: ReadonlyMap<number, string> = new Map();
 const ownCommandsKept = 200;
@@ -108,7 +110,7 @@ export class Screen {
   readonly chosenView: Signal<View | null> = signal(viewOfHash());
   readonly chosenNode: Signal<string | null> = signal(null);
   /** Whether the Stage shows all groups at once; null: as long as this tab is in none and has chosen none. */
-  readonly chosenOverview: Signal<boolean | null> = signal(location.hash === overviewHash ? true : null);
+  readonly chosenOverview: Signal<boolean | null> = signal(screenHash() === overviewHash ? true : null);
   readonly overlay: Signal<'code' | 'keys' | 'refused' | 'evidence' | 'ask' | 'home' | 'answers' | null> =
     signal(null);
   readonly half: Signal<Half> = signal('cluster');
@@ -338,7 +340,11 @@ export class Screen {
   show(view: View): void {
     this.chosenView.value = view;
     const isAll = view === 'stage' && this.chosenOverview.value === true;
-    history.replaceState(history.state, '', isAll ? overviewHash : `#${view}`);
+    history.replaceState(
+      history.state,
+      '',
+      location.hash.replace(screenInHash, isAll ? overviewHash : `#${view}`),
+    );
   }
 
   /** Shows one group on the Stage, or, where it is null, all of them at once. */
@@ -624,10 +630,13 @@ function isCode(code: string): code is QuorateErrorCode {
   return Object.hasOwn(strings.peek().errors, code);
 }
 
+function screenHash(): string {
+  return screenInHash.exec(location.hash)?.[0] ?? '';
+}
+
 function viewOfHash(): View | null {
-  if (location.hash === overviewHash) return 'stage';
-  // A class of one writes more behind it.
-  const [hash] = location.hash.slice(1).split('~');
+  if (screenHash() === overviewHash) return 'stage';
+  const hash = screenHash().slice(1);
   return hash === 'lobby' || hash === 'stage' || hash === 'mine' ? hash : null;
 }
 

@@ -61,7 +61,7 @@ export type InstanceContext = {
     | ((state: unknown, event: ProcessEvent<unknown>, effects: readonly Effect<unknown>[]) => void)
     | null;
   /** After each step, once its effects have been carried out. */
-  readonly stepped: () => void;
+  readonly stepped: (effects: readonly Effect<unknown>[]) => void;
   /** The node can't go on: a write failed, or a rule of our own code does not hold. */
   readonly fail: (why: string, cause: Error) => void;
   readonly noticeSleep: () => void;

@@ -353,7 +353,7 @@ export class Instance {
     }
     this.#received = null;
     if (this.#context.tracing) this.#traceRole();
-    this.#context.stepped();
+    this.#context.stepped(effects);
   }
 
   #standing(): Standing {

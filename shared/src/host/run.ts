@@ -3,6 +3,7 @@ import {
   type ControlAction,
   clientInstance,
   type Delivery,
+  type Effect,
   type InstanceName,
   isDelivery,
   isRecovery,
@@ -285,10 +286,10 @@ export class Run {
   /** Calls `reached` once, when the server of this node has come to the milestone; nobody is called for null. */
   watchFor(milestone: Milestone | null, reached: () => void): void {
     const server = this.#instances.get(serverInstance);
-    this.#milestone =
-      milestone === null || server === undefined
-        ? null
-        : { watch: new MilestoneWatch(milestone, this.#context.self, server.observe()), reached };
+    this.#milestone = null;
+    if (milestone === null || server === undefined) return;
+    const watch = new MilestoneWatch(milestone, this.#context.self, server.observe(), this.spec.protocol);
+    this.#milestone = { watch, reached };
   }
 
   /** Puts into the trace what others said to this node and nobody signs, and new entries in words. */
@@ -299,11 +300,10 @@ export class Run {
     for (const proposed of this.#proposals.news()) this.#trace(serverInstance, proposed);
   }
 
-  #stepped(name: InstanceName): void {
+  #stepped(name: InstanceName, effects: readonly Effect<unknown>[]): void {
     if (this.#milestone === null || name !== serverInstance) return;
-    const server = this.#instances.get(serverInstance);
-    if (server === undefined || !this.#milestone.watch.isReached(server.observe())) return;
-    const { reached } = this.#milestone;
+    const [{ watch, reached }, server] = [this.#milestone, this.#instances.get(name)];
+    if (server === undefined || !watch.isReached(server.observe(), effects)) return;
     this.#milestone = null;
     reached();
   }
@@ -430,7 +430,7 @@ export class Run {
         context.onStep === null
           ? null
           : (state, event, effects) => context.onStep?.(this.spec.run, name, state, event, effects),
-      stepped: () => this.#stepped(name),
+      stepped: (effects) => this.#stepped(name, effects),
       fail: context.fail,
       noticeSleep: context.noticeSleep,
       recordInputs: context.recordInputs,

@@ -1,5 +1,5 @@
 import { runStrings } from '../../strings/index.js';
-import type { FreeLab } from '../app.js';
+import type { Done, FreeLab } from '../app.js';
 import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 import { sayDone } from './say-done.js';
@@ -7,51 +7,51 @@ import { sayDone } from './say-done.js';
 /** So many can be left out: the newest. */
 const doneMax = 12;
 
-/** The ways to have a class of one's own go otherwise: from the moment of its past that is shown, or without what was done last. */
-export function OtherWays() {
-  const screen = useScreen();
-  const { lab } = screen.app;
-  const past = screen.store.past.shown.value;
-  if (lab === null || lab.exercise !== null) return null;
-  if (past === null) return <TakeBack lab={lab} />;
-  return (
-    <>
-      <LeaveOut lab={lab} />
-      <Button
-        title={runStrings.value.branches.goOnTitle}
-        onClick={() => screen.act(() => lab.goOnFrom(past.localMs))}
-      >
-        {runStrings.value.branches.goOn}
-      </Button>
-    </>
-  );
-}
-
-function TakeBack({ lab }: { readonly lab: FreeLab }) {
-  const screen = useScreen();
-  // It changes with all that is done.
-  void lab.branches.value;
-  const last = lab.done().at(-1);
-  // Whoever has only begun has done nothing yet.
-  if (last === undefined || last.action === 'start') return null;
-  return (
-    <Button title={`${sayDone(screen, last)} (Z)`} onClick={() => screen.act(() => lab.undo())}>
-      {runStrings.value.branches.undo}
-    </Button>
-  );
-}
-
-function LeaveOut({ lab }: { readonly lab: FreeLab }) {
+/**
+ * The ways to have a class of one's own go otherwise: without what was done, or from the moment of its past that is shown. All keep their places,
+ * or the second half of a double press would hit another.
+ */
+export function OtherWays({ lab }: { readonly lab: FreeLab }) {
   const screen = useScreen();
   const text = runStrings.value.branches;
-  const done = lab.done().filter(({ action }) => action !== 'start' && action !== 'stop');
-  if (done.length === 0) return null;
+  const past = screen.store.past.shown.value;
+  // It changes with all that is done.
+  void lab.branches.value;
+  const done = lab.done();
+  const last = done.at(-1);
+  // Whoever has only begun has done nothing yet.
+  const isDone = last !== undefined && last.action !== 'start';
+  return (
+    <div class="buttons">
+      <Button
+        off={isDone ? null : text.nothingDone}
+        title={isDone ? `${sayDone(screen, last)} (Z)` : ''}
+        onClick={() => screen.act(() => lab.undo())}
+      >
+        {text.undo}
+      </Button>
+      <LeaveOut lab={lab} done={done.filter(({ action }) => action !== 'start' && action !== 'stop')} />
+      <Button
+        off={past === null ? text.goBackFirst : null}
+        title={text.goOnTitle}
+        onClick={() => past !== null && screen.act(() => lab.goOnFrom(past.localMs))}
+      >
+        {text.goOn}
+      </Button>
+    </div>
+  );
+}
+
+function LeaveOut({ lab, done }: { readonly lab: FreeLab; readonly done: readonly Done[] }) {
+  const screen = useScreen();
+  const text = runStrings.value.branches;
   return (
     <select
-      class="button"
+      class="button without"
       value=""
+      disabled={done.length === 0}
       aria-label={text.withoutTitle}
-      title={text.withoutTitle}
+      title={done.length === 0 ? text.nothingDone : text.withoutTitle}
       onChange={({ currentTarget }) => {
         const left = done[Number(currentTarget.value)];
         if (left !== undefined) screen.act(() => lab.leaveOut(left));

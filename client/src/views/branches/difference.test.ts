@@ -1,31 +1,33 @@
 import { expect, test } from 'vitest';
-import type { Word } from '../../story/index.js';
-import { firstDifference, type SaidMoment } from './difference.js';
+import { firstDifference, type Way } from './difference.js';
 
-const when = { atMs: 0, seenMs: 0 };
-const leads: SaidMoment = {
-  said: 'a leads',
-  moment: { ...when, kind: 'leads', node: 'a', reign: 1, untilMs: null },
-};
-const crashed: SaidMoment = {
-  said: 'a crashes',
-  moment: { ...when, kind: 'crashed', nodes: ['a'], leader: 'a' },
-};
-
-function decided(count: number, text = 'pizza'): SaidMoment {
-  const word: Word = { author: 'a', text, request: text, index: count, reign: 1, seenMs: 0 };
-  return { said: count === 1 ? text : `${count} words`, moment: { ...when, kind: 'decided', word, count } };
+/** One thing each 100 ms. */
+function way(nowMs: number, ...said: readonly (string | null)[]): Way {
+  return { nowMs, steps: said.map((each, place) => ({ said: each, place, labMs: place * 100 })) };
 }
 
-test('two ways differ where something else is said of a moment that both have come to', () => {
-  expect(firstDifference([leads, crashed], [leads, decided(2)])).toBe(1);
-  expect(firstDifference([leads, decided(1)], [leads, decided(1, 'sushi')])).toBe(1);
-  expect(firstDifference([leads], [leads, crashed])).toBeNull();
-  expect(firstDifference([leads, crashed], [leads])).toBeNull();
+test('two ways differ where each has come to something else', () => {
+  expect(firstDifference(way(300, 'a leads', 'tea', 'x'), way(300, 'a leads', 'milk', 'y'))).toMatchObject({
+    kind: 'other',
+    place: 1,
+    here: { said: 'tea' },
+    there: { said: 'milk' },
+  });
+  expect(firstDifference(way(300, 'a leads', 'tea'), way(900, 'a leads', 'tea'))).toBeNull();
 });
 
-test('a row of decisions that still grows is no difference, until it has ended in both', () => {
-  expect(firstDifference([leads, decided(13)], [leads, decided(18)])).toBeNull();
-  expect(firstDifference([leads, decided(1)], [leads, decided(18), crashed])).toBeNull();
-  expect(firstDifference([leads, decided(13), crashed], [leads, decided(18), crashed])).toBe(1);
+test('what happened there and not here is a difference once its time has come, and stands at that time', () => {
+  const there = way(900, 'a leads', 'a crashed');
+  expect(firstDifference(way(99, 'a leads'), there)).toBeNull();
+  expect(firstDifference(way(400, 'a leads'), there)).toMatchObject({ kind: 'only-there', place: 0.25 });
+});
+
+test('of what happened here alone it is said whether the other way has come so far', () => {
+  const here = way(400, 'a leads', 'a crashed');
+  expect(firstDifference(here, way(900, 'a leads'))).toMatchObject({ kind: 'only-here', place: 1 });
+  expect(firstDifference(here, way(50, 'a leads'))).toMatchObject({ kind: 'beyond', place: 1 });
+});
+
+test('a word that is known no more differs from none', () => {
+  expect(firstDifference(way(300, null, 'tea'), way(300, 'milk', 'tea'))).toBeNull();
 });

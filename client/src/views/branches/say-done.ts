@@ -1,11 +1,20 @@
 import { runStrings } from '../../strings/index.js';
-import type { Done } from '../app.js';
+import type { Branch, Done } from '../app.js';
 import { written } from '../cover/written.js';
 import { protocolName } from '../parts/protocol-names.js';
 import { wordsOf } from '../parts/protocol-words.js';
 import type { Screen } from '../screen.js';
 
 const wordsMax = 24;
+
+/** A way is named after what was changed in it. */
+export function nameOf(screen: Screen, { change, from }: Branch): string {
+  const text = runStrings.value.branches;
+  if (from === null) return text.first;
+  if (change === null) return text.another;
+  const said = sayDone(screen, change);
+  return change.isLeftOut ? text.leftOut(said) : said;
+}
 
 /** What somebody has done, in a few words. */
 export function sayDone(screen: Screen, { action, given: [first, second] }: Done): string {

@@ -37,13 +37,17 @@ export type Scene = {
   readonly profile: Profile;
 };
 
-/** Draws what moves on the cluster's ring: the arcs of the timers, and the messages on their way. */
-export function paintMarks(context: CanvasRenderingContext2D, frame: Frame, scene: Scene): void {
+/** A message, and where it is drawn. */
+export type Drawn = { readonly flight: Flight; readonly at: Point };
+
+/** Draws what moves on the cluster's ring: the arcs of the timers, and the messages on their way, with which it answers. */
+export function paintMarks(context: CanvasRenderingContext2D, frame: Frame, scene: Scene): readonly Drawn[] {
   paintTimers(context, frame, scene);
   const thinned = frame.view.traffic.perSecond > summariseAbove;
   // At real time one mark a link and direction says as much as a train of them.
   const ways = new Set<string>();
   const tags: Box[] = [];
+  const drawn: Drawn[] = [];
   const left = { own: marksMax, aside: asideMarksMax };
   for (const flight of recent(frame)) {
     const whose = isAside(flight.instance) ? 'aside' : 'own';
@@ -57,8 +61,14 @@ export function paintMarks(context: CanvasRenderingContext2D, frame: Frame, scen
     }
     if (thinned && flight.reason === null && !isSampled(flight, thinnedTo)) continue;
     left[whose] -= 1;
-    paintFlight(context, flight, share, { ...scene, tags, clearness: clearnessOf(flight, frame, scene) });
+    paintFlight(context, flight, share, {
+      ...scene,
+      tags,
+      drawn,
+      clearness: clearnessOf(flight, frame, scene),
+    });
   }
+  return drawn;
 }
 
 function clearnessOf(flight: Flight, { view, outcome }: Frame, { profile }: Scene): number {
@@ -134,7 +144,7 @@ function paintTimers(context: CanvasRenderingContext2D, frame: Frame, scene: Sce
 }
 
 /** With the places of the texts drawn so far: the next one must not cover them. */
-type Drawing = Scene & { readonly tags: Box[]; readonly clearness: number };
+type Drawing = Scene & { readonly tags: Box[]; readonly drawn: Drawn[]; readonly clearness: number };
 
 function paintFlight(context: CanvasRenderingContext2D, flight: Flight, share: number, scene: Drawing): void {
   const from = scene.places.get(flight.from);
@@ -149,6 +159,7 @@ function paintFlight(context: CanvasRenderingContext2D, flight: Flight, share: n
     paintLost(context, flight, at, 2 - share, scene);
     return;
   }
+  scene.drawn.push({ flight, at });
   const size = Math.max(4, Math.min(10, scene.ring.disc * 0.24));
   const tail = along(from, to, rim, Math.max(0, way - 0.16));
   context.strokeStyle = colour;

@@ -344,3 +344,9 @@ export function inboxOf(state: ViewState, node: NodeId): readonly Flight[] {
   );
   return waiting.sort((a, b) => (a.endMs ?? 0) - (b.endMs ?? 0));
 }
+
+/** Whether no other has to come before it: messages of one sender reach an instance in their order. */
+export function isFirst(state: ViewState, { id, from, to, instance }: Flight): boolean {
+  const first = inboxOf(state, to).find((other) => other.from === from && other.instance === instance);
+  return first === undefined || first.id === id;
+}

@@ -1,13 +1,19 @@
 import { runStrings } from '../../strings/index.js';
+import { useScreen } from '../screen.js';
+
+/** These need a room: of a run that is over there is none. */
+const ofRoom: ReadonlySet<string> = new Set(['space', 'c', 'z', 'w', '1 2 3', 'g', 'q']);
 
 /** The list of keys. */
 export function Keys() {
   const text = runStrings.value.overlay.keysHelp;
+  const isOver = useScreen().app.recorded !== undefined;
+  const list = isOver ? text.list.filter(([key = '']) => !ofRoom.has(key)) : text.list;
   return (
     <>
       <h2>{text.title}</h2>
       <dl class="keys">
-        {text.list.map(([key = '', what = '']) => (
+        {list.map(([key = '', what = '']) => (
           <div key={key}>
             <dt>
               <kbd>{key}</kbd>

@@ -119,7 +119,7 @@ export function becomes(screen: Screen, { text: said, outcome }: Said): Becomes 
   switch (outcome.type) {
     case 'waiting':
       return screen.kind === 'log'
-        ? { title: text.waits(word), why: waitsWhy(screen), isDone: false }
+        ? { title: text.waits(word), why: waitsWhy(screen, said), isDone: false }
         : { title: propose.waits(written(said)), why: '', isDone: false };
     case 'error':
       return { title: text.failed(word), why: outcome.message, isDone: false };
@@ -136,8 +136,12 @@ export function becomes(screen: Screen, { text: said, outcome }: Said): Becomes 
   }
 }
 
-function waitsWhy(screen: Screen): string {
-  const { waitsWhy, noAnswer } = runStrings.value.say;
+function waitsWhy(screen: Screen, said: string): string {
+  const { waitsWhy, noAnswer, answerComes } = runStrings.value.say;
+  const last = screen.store.now.value.story.moments.at(-1);
+  const isDecided =
+    last?.kind === 'decided' && last.word.author === screen.self?.id && last.word.text === said;
+  if (isDecided && screen.app.status.value.stoppedAt === 'commit') return answerComes;
   const { voters, needed } = quorumOf(screen);
   const waits = waitsFor(screen.app.status.value, screen.tabs);
   return waits === 'on-its-way' ? noAnswer(needed, voters.length) : waitsWhy[waits];

@@ -6,6 +6,7 @@ import { Button } from '../parts/Button.js';
 import { TakeHomeButton } from '../parts/TakeHome.js';
 import { useScreen } from '../screen.js';
 import { halfWay } from './half-way.js';
+import { StopWhen } from './StopWhen.js';
 
 /** Situations at the press of a button, where nobody leads. */
 export function BroadcastSetups(props: { readonly members: readonly Member[] }) {
@@ -33,6 +34,7 @@ export function BroadcastSetups(props: { readonly members: readonly Member[] }) 
           {text.halfWay}
         </Button>
       )}
+      <StopWhen />
       <AskSomething />
       <AskNext />
       <TakeHomeButton />

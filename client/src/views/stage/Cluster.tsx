@@ -1,5 +1,6 @@
 import { useMemo } from 'preact/hooks';
 import { runStrings } from '../../strings/index.js';
+import { usePressedMessage } from '../branches/MessageChoice.js';
 import { isDense, paintMarks } from '../draw/marks.js';
 import { type Member, useCluster } from '../members.js';
 import { ringOf } from '../model/geometry.js';
@@ -50,6 +51,7 @@ export function Cluster() {
   );
   const view = screen.store.panels.value;
   const isStill = screen.app.status.value.paused || screen.store.past.shown.value !== null;
+  const messages = usePressedMessage(isStill, size);
   return (
     <section class="panel cluster" aria-label={text.cluster.title}>
       <h2 class="unseen">{text.cluster.title}</h2>
@@ -59,9 +61,11 @@ export function Cluster() {
       <div
         class="arena"
         ref={ref}
-        onPointerMove={({ target }) => {
-          if (target instanceof Element && target.closest('.disc') !== null) moved();
+        onPointerMove={(event) => {
+          if (event.target instanceof Element && event.target.closest('.disc') !== null) moved();
+          messages.point(event);
         }}
+        onClickCapture={messages.press}
       >
         {members.length === 0 && <p class="empty">{text.cluster.waitingFirst}</p>}
         {size.width > 0 && members.length > 0 && (
@@ -69,8 +73,8 @@ export function Cluster() {
             <Canvas
               class="over"
               size={size}
-              paint={(context, frame) =>
-                paintMarks(context, frame, {
+              paint={(context, frame) => {
+                messages.drawn.current = paintMarks(context, frame, {
                   ring,
                   places,
                   colours: palette(),
@@ -79,17 +83,18 @@ export function Cluster() {
                   // From the last row it is a blot.
                   lostText: (reason) => (screen.isWall ? '' : text.cluster.lost[reason]),
                   fontPx,
-                })
-              }
+                });
+              }}
             />
           </Ring>
         )}
+        {messages.choice}
       </div>
       <footer>
         <Legend />
         {/* In the place of what is always so: nothing moves when the lab stands still. */}
         {isStill ? (
-          <PaceMark />
+          <PaceMark hint={messages.hint} />
         ) : (
           <p>
             {isDense(view)

@@ -4,7 +4,7 @@ import { isolated, pieces, runStrings } from '../../strings/index.js';
 import { AskControls } from '../ask/AskControls.js';
 import { reasonOf, wordsOfQuestion } from '../ask/question-words.js';
 import { Branches } from '../branches/Branches.js';
-import { OtherWays } from '../branches/OtherWays.js';
+import { standingOf } from '../branches/standing.js';
 import { WrittenWord } from '../cover/WrittenWord.js';
 import { quote } from '../cover/written.js';
 import { Homework } from '../exercise/Homework.js';
@@ -62,7 +62,6 @@ function Ways() {
           ? runStrings.value.safety.toNow
           : runStrings.value.recordings.toEnd}
       </Button>
-      <OtherWays />
     </div>
   );
 }
@@ -77,6 +76,7 @@ export function Headline() {
   const question = screen.question.value;
   const alarm = useAlarm();
   const cutOff = useCutOff();
+  const standing = standingOf(screen);
   const said =
     question === null ? (alarm ?? cutOff ?? sayNow(screen)) : sayOfQuestion(screen, question, alarm);
   return (
@@ -97,8 +97,8 @@ export function Headline() {
       </div>
       {!screen.isWall &&
         (question !== null && screen.hasAsked ? <AskControls question={question} /> : <Ways />)}
-      <Moments />
-      <Branches />
+      <Moments differsAt={standing?.place ?? null} />
+      <Branches standing={standing} />
     </section>
   );
 }

@@ -26,8 +26,12 @@ export function Inspector() {
           <p class="empty">{text.inspector.choose}</p>
         ) : (
           <>
-            <StepPanel />
-            <NodeFaults member={member} />
+            {screen.app.recorded === undefined && (
+              <>
+                <StepPanel />
+                <NodeFaults member={member} />
+              </>
+            )}
             <Waits node={member.id} name={member.name} />
           </>
         )}

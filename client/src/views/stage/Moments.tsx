@@ -10,8 +10,8 @@ import { cutText } from './say-cut.js';
 const named = { wide: 6, narrow: 2 } as const;
 const narrowPx = 720;
 
-/** What happened so far in equal steps, and the way back to each. */
-export function Moments() {
+/** What happened so far in equal steps, and the way back to each. `differsAt`: the place where another way has come to something else. */
+export function Moments({ differsAt }: { readonly differsAt: number | null }) {
   const screen = useScreen();
   const text = runStrings.value.story;
   const { story } = screen.store.told.value;
@@ -47,6 +47,11 @@ export function Moments() {
         aria-valuetext={past === null ? now : momentText(screen, moments[at])}
         onInput={({ currentTarget }) => go(Number(currentTarget.value), true)}
       />
+      {differsAt !== null && differsAt >= first && differsAt <= end && (
+        <span class="differs" aria-hidden="true" style={{ '--share': (differsAt - first) / shown.length }}>
+          ≠
+        </span>
+      )}
       <ol>
         {shown.map((moment, i) => (
           <li key={first + i} class={at === first + i ? 'shown' : ''}>

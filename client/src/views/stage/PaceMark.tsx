@@ -6,7 +6,7 @@ import { type Screen, useScreen } from '../screen.js';
 import { milestoneText } from './StopWhen.js';
 
 /** That all stands still, or what is shown was before; on a wall, which has no slider, also how fast it runs. */
-export function PaceMark() {
+export function PaceMark({ hint = '' }: { readonly hint?: string }) {
   const screen = useScreen();
   const { paused, pace, stoppedAt } = screen.app.status.value;
   if (!screen.isOn) return null;
@@ -14,6 +14,7 @@ export function PaceMark() {
     return (
       <p class="pace-mark paused" role="status">
         ◀ {runStrings.value.story.past}
+        {hint}
       </p>
     );
   const replayed = screen.app.room.value?.replayed ?? null;
@@ -27,6 +28,7 @@ export function PaceMark() {
     return (
       <p class="pace-mark paused" role="status">
         <Pause /> {stoppedText(screen, stoppedAt)}
+        {hint}
       </p>
     );
   return screen.isWall ? <p class="pace-mark">{paceWords(pace)}</p> : null;

@@ -1,9 +1,16 @@
+import type { ProtocolKind } from '@quorate/shared/core';
 import { type Milestone, milestones } from '@quorate/shared/host';
 import { runStrings } from '../../strings/index.js';
 import { wordsOf } from '../parts/protocol-words.js';
 import { type Screen, useScreen } from '../screen.js';
 
 const atBreak = 'break';
+/** Who decides on one value needs no leader, and who broadcasts no vote. */
+const milestonesOf: { readonly [Kind in ProtocolKind]: readonly Milestone[] } = {
+  log: milestones,
+  decision: ['vote', 'commit'],
+  broadcast: [],
+};
 
 /** Has the lab go on, and stop by itself where there is something to talk about. */
 export function StopWhen() {
@@ -14,12 +21,13 @@ export function StopWhen() {
   const off = screen.labOff();
   const lab = screen.app.lab?.exercise === null ? screen.app.lab : null;
   const stopsAtBreak = lab?.stopsAtBreak.value === true;
-  // Who decides on one value needs no leader.
-  const shown = milestones.filter((each) => screen.kind === 'log' || each === 'vote' || each === 'commit');
+  const shown = milestonesOf[screen.kind];
+  if (shown.length === 0 && lab === null) return null;
+  const awaited = until ?? (stopsAtBreak ? atBreak : '');
   return (
     <select
-      class="button stop-when"
-      value={until ?? (stopsAtBreak ? atBreak : '')}
+      class={awaited === '' ? 'button stop-when' : 'button stop-when armed'}
+      value={awaited}
       disabled={off !== null}
       title={off ?? text.stopWhen}
       aria-label={text.stopWhen}
@@ -46,9 +54,11 @@ export function StopWhen() {
   );
 }
 
-/** What has happened at a milestone, in the words of the protocol: `an entry is committed`. */
+/** What has happened at a milestone, in the words of the protocol: `a candidate gets a vote`. */
 export function milestoneText(screen: Screen, milestone: Milestone): string {
-  const { atVote, atCommit } = wordsOf(screen.profile);
-  if (milestone === 'vote') return atVote;
-  return milestone === 'commit' ? atCommit : runStrings.value.step.milestones[milestone];
+  const text = runStrings.value.step;
+  if (milestone === 'vote') return wordsOf(screen.profile).atVote;
+  return milestone === 'commit' && screen.kind === 'decision'
+    ? text.oneMoreKnows
+    : text.milestones[milestone];
 }

@@ -2,7 +2,7 @@ import type { MessageInfo } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
 import type { StepInput } from '../../api/types.js';
 import { num, runStrings } from '../../strings/index.js';
-import { inboxOf } from '../model/reduce.js';
+import { inboxOf, isFirst } from '../model/reduce.js';
 import type { Flight } from '../model/state.js';
 import { Button } from '../parts/Button.js';
 import { Mark } from '../parts/Mark.js';
@@ -44,17 +44,12 @@ export function WaitsList(props: { readonly node: string }) {
   return (
     <ul class={`waits-list ${paused ? 'paused' : ''}`}>
       <Timers node={props.node} />
-      {shown.map((flight, i) => (
-        <Waiting key={flight.id} flight={flight} isFirst={isFirst(flight, inbox.slice(0, i))} />
+      {shown.map((flight) => (
+        <Waiting key={flight.id} flight={flight} isFirst={isFirst(view, flight)} />
       ))}
       {isEmpty && <li class="why">{runStrings.value.inspector.nothingWaits}</li>}
     </ul>
   );
-}
-
-/** Messages of one sender reach an instance in their order. */
-function isFirst({ from, instance }: Flight, before: readonly Flight[]): boolean {
-  return !before.some((other) => other.from === from && other.instance === instance);
 }
 
 function Waiting(props: { readonly flight: Flight; readonly isFirst: boolean }) {
@@ -99,7 +94,7 @@ function StepItem(props: {
   const screen = useScreen();
   const { paused } = screen.app.status.value;
   const look = `wait ${props.class ?? ''}`;
-  if (!paused || screen.app.watching) {
+  if (!paused || screen.app.watching || screen.app.recorded !== undefined) {
     return (
       <li class={look} title={props.title}>
         {props.children}

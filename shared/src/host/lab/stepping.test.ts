@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Observation } from '../../core/index.js';
-import { Lab, labRun } from '../../sim/testing/index.js';
+import type { Observation, ProtocolKind } from '../../core/index.js';
+import { Lab, labRun, toyProtocol } from '../../sim/testing/index.js';
 import { encodeOperation } from '../../store/index.js';
-import { MilestoneWatch } from './stepping.js';
+import { type Milestone, MilestoneWatch } from './stepping.js';
 
 const fire = (timer: string) => ({ kind: 'fire', instance: 'server', timer }) as const;
 
@@ -104,15 +104,18 @@ describe('a pause at a milestone', () => {
     ...change,
   });
 
-  it('comes with the next commit, not with what was committed before', () => {
-    const watch = new MilestoneWatch('commit', 'a', observation({}));
+  const watching = (milestone: Milestone, now: Observation, kind: ProtocolKind = 'log') =>
+    new MilestoneWatch(milestone, 'a', now, { kind });
+
+  it('comes when a node knows what is chosen, not with what it knew before', () => {
+    const watch = watching('commit', observation({}), 'decision');
     expect(watch.isReached(observation({ reign: 2, votes: { a: 'yes' } }))).toBe(false);
     expect(watch.isReached(observation({ commitIndex: 4 }))).toBe(true);
   });
 
   it('comes with each vote, the refused ones too, not with those that were given before', () => {
     const now = observation({ votes: { a: 'yes' } });
-    const watch = new MilestoneWatch('vote', 'a', now);
+    const watch = watching('vote', now);
     expect(watch.isReached(now)).toBe(false);
     expect(watch.isReached(observation({ commitIndex: 9, leader: 'b' }))).toBe(false);
     expect(watch.isReached(observation({ votes: { a: 'yes', b: 'no' } }))).toBe(true);
@@ -122,14 +125,14 @@ describe('a pause at a milestone', () => {
   it('comes with the last vote that it takes, which nobody sees: the node leads, or what it proposed is decided', () => {
     const asking = observation({ votes: { a: 'yes' } });
     for (const after of [observation({ leader: 'a' }), observation({ commitIndex: 4 })]) {
-      const watch = new MilestoneWatch('vote', 'a', asking);
+      const watch = watching('vote', asking);
       expect(watch.isReached(after)).toBe(true);
       expect(watch.isReached(after)).toBe(false);
     }
   });
 
   it('comes when a node asks to lead, not when it only asks whether it would get votes', () => {
-    const watch = new MilestoneWatch('stand', 'a', observation({ votes: { b: 'yes' } }));
+    const watch = watching('stand', observation({ votes: { b: 'yes' } }));
     expect(watch.isReached(observation({ reign: 2, role: 'pre-candidate', votes: {} }))).toBe(false);
     expect(watch.isReached(observation({ reign: 2, role: 'candidate', votes: {} }))).toBe(true);
     expect(watch.isReached(observation({ reign: 2, role: 'candidate', votes: { b: 'yes' } }))).toBe(false);
@@ -137,7 +140,7 @@ describe('a pause at a milestone', () => {
   });
 
   it('comes when this node leads a new reign, which has begun', () => {
-    const watch = new MilestoneWatch('lead', 'a', observation({ leader: 'b' }));
+    const watch = watching('lead', observation({ leader: 'b' }));
     expect(watch.isReached(observation({ leader: 'a', reign: 2, votesNeeded: 3 }))).toBe(false);
     expect(watch.isReached(observation({ leader: 'a', reign: 2 }))).toBe(true);
     expect(watch.isReached(observation({ leader: 'a', reign: 2, commitIndex: 9 }))).toBe(false);
@@ -145,16 +148,17 @@ describe('a pause at a milestone', () => {
 
   it('does not come where a vote is merely told in another order, or a round ends without a decision', () => {
     const asking = observation({ votes: { a: 'yes', b: 'no' } });
-    const watch = new MilestoneWatch('vote', 'a', asking);
+    const watch = watching('vote', asking);
     expect(watch.isReached(observation({ votes: { b: 'no', a: 'yes' }, leader: 'a' }))).toBe(false);
     expect(watch.isReached(observation({ votes: {} }))).toBe(false);
-    expect(
-      new MilestoneWatch('vote', 'a', asking).isReached(observation({ votes: { a: 'yes', b: 'yes' } })),
-    ).toBe(true);
+    expect(watching('vote', asking).isReached(observation({ votes: { a: 'yes', b: 'yes' } }))).toBe(true);
   });
 
+  // No toy leads, and none has words.
+  const choosing = { protocol: { ...toyProtocol, kind: 'decision' } } as const;
+
   it('stops the node in the very step of its server', () => {
-    const lab = new Lab({ nodes: 1 }).start();
+    const lab = new Lab({ nodes: 1 }).start(choosing);
     const { host } = lab.node(1);
     host.pauseAt(labRun, 'commit', () => undefined);
     lab.node(1).do([{ type: 'commit', entries: [{ index: 1, reign: 1, command: null }] }]);
@@ -162,7 +166,7 @@ describe('a pause at a milestone', () => {
   });
 
   it('stops the node where it happened, at once and once', () => {
-    const lab = new Lab({ nodes: 2 }).start();
+    const lab = new Lab({ nodes: 2 }).start(choosing);
     const [one, other] = lab.nodes.map(({ host }) => host);
     let reached = 0;
     for (const host of [one, other]) {
@@ -182,7 +186,7 @@ describe('a pause at a milestone', () => {
   });
 
   it('can be called off', () => {
-    const lab = new Lab({ nodes: 1 }).start();
+    const lab = new Lab({ nodes: 1 }).start(choosing);
     const { host } = lab.node(1);
     host.pauseAt(labRun, 'commit', () => undefined);
     host.pauseAt(labRun, null, () => undefined);

@@ -1,4 +1,5 @@
-import type { InstanceName, NodeId, Observation, Reign } from '../../core/index.js';
+import type { Effect, InstanceName, NodeId, Observation, ProtocolKind, Reign } from '../../core/index.js';
+import { writtenIn } from '../../store/index.js';
 import type { MessageId } from '../../trace/index.js';
 
 /** One thing that can happen in a lab that is paused: a message that waits here is delivered, or lost, or a timer fires. */
@@ -14,8 +15,8 @@ export type StepError = 'not-paused' | 'nothing-waits' | 'not-first';
 
 export const milestones = ['stand', 'vote', 'lead', 'commit'] as const;
 /**
- * What a lab can run on to: the next server that asks to lead, the next vote that one gets, the next one that leads, the next entry that a server knows
- * to be committed. Raft's pre-votes are none of these.
+ * What a lab can run on to: the next server that asks to lead, the next vote that one gets, the next one that leads, the next word that is
+ * decided; where one value alone is chosen, the next server that knows it. Raft's pre-votes are none of these.
  */
 export type Milestone = (typeof milestones)[number];
 
@@ -23,12 +24,19 @@ export type Milestone = (typeof milestones)[number];
 export class MilestoneWatch {
   readonly #milestone: Milestone;
   readonly #self: NodeId;
+  readonly #kind: ProtocolKind;
   #commitIndex: number;
   #votes: string;
   #stands: Reign | null;
   #leads: Reign | null;
 
-  constructor(milestone: Milestone, self: NodeId, now: Observation) {
+  constructor(
+    milestone: Milestone,
+    self: NodeId,
+    now: Observation,
+    { kind }: { readonly kind: ProtocolKind },
+  ) {
+    this.#kind = kind;
     this.#milestone = milestone;
     this.#self = self;
     this.#commitIndex = now.commitIndex;
@@ -37,11 +45,13 @@ export class MilestoneWatch {
     this.#leads = this.#leadsIn(now);
   }
 
-  /** Looks after a step; true once it is there. */
-  isReached(now: Observation): boolean {
+  /** Looks after a step, which had these effects; true once it is there. */
+  isReached(now: Observation, effects: readonly Effect<unknown>[] = []): boolean {
     switch (this.#milestone) {
       case 'commit':
-        return now.commitIndex > this.#commitIndex;
+        if (this.#kind !== 'log') return now.commitIndex > this.#commitIndex;
+        // A follower only hears of what was decided before, unless it counts who agrees by itself.
+        return (now.leader === this.#self || now.slots !== undefined) && effects.some(commitsWord);
       case 'stand': {
         const before = this.#stands;
         this.#stands = standsIn(now);
@@ -71,6 +81,12 @@ export class MilestoneWatch {
     this.#commitIndex = now.commitIndex;
     return isNew || isLast;
   }
+}
+
+/** What opens a reign or a session is committed, too, and nobody has said it. */
+function commitsWord(effect: Effect<unknown>): boolean {
+  if (effect.type !== 'commit' || effect.isTentative === true) return false;
+  return effect.entries.some(({ command }) => command !== null && writtenIn(command) !== null);
 }
 
 /** The reign that this node asks for. Who only asks whether it would get votes has not stood up. */

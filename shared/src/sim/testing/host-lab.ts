@@ -231,10 +231,10 @@ export class Lab {
   }
 
   /** Boots every node, starts the run on each, and waits until all have opened their disks. */
-  start(): this {
+  start(spec: Partial<RunSpec> = {}): this {
     for (const node of this.nodes) {
       node.boot();
-      this.startRun(node);
+      this.startRun(node, spec);
     }
     this.run(100);
     return this;
