@@ -126,6 +126,7 @@ for (const [protocol, kind] of protocols)
     await page.evaluate(() => window.quorate.pause());
 
     const taker = tabs[1]?.page ?? page;
+    await expect(taker.getByText(/^At home you are \w+\. What was written stays\.$/)).toBeVisible();
     await taker.getByRole('button', { name: 'Take it home' }).click();
     const file = await saved(taker);
     const there = await states(taker);
@@ -141,6 +142,24 @@ for (const [protocol, kind] of protocols)
     await context.close();
     await atHome.close();
   });
+
+test('who ends the room without a pause leaves every phone its file, which is saved with the laptop off @full', async ({
+  context,
+  server,
+}) => {
+  const tabs = await openRoom(context, server.url, ['kim', 'ada', 'jun']);
+  const [laptop, student] = [host(tabs).page, tabs[1]?.page ?? host(tabs).page];
+  await laptop.evaluate((options) => window.quorate.start({ protocol: 'raft', options }), patient);
+  await laptop.evaluate(() => window.quorate.submit({ op: 'put', path: '/lunch', value: 'pizza' }));
+  await laptop.evaluate(() => window.quorate.endRoom());
+  await student.bringToFront();
+  await expect(student.getByText(/^At home you are (Otter|Badger|Heron)\.$/)).toBeVisible({ timeout: 30_000 });
+  await laptop.close();
+  await context.setOffline(true);
+  const home = await openHome(context, await saved(student));
+  await home.evaluate(() => window.quorate.resume());
+  expect(await missing(home, 'log', ['lunch'])).toEqual([]);
+});
 
 test('homework opens from a disk without a network in Firefox and in Safari’s engine, too @full', async ({
   browser,

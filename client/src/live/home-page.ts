@@ -11,16 +11,24 @@ const linkLengthMax = 1_000_000;
 /** The solo lab as one file; a page that was opened from a disk is that file, and can load nothing. */
 const wholePage = import.meta.env.MODE === 'file' ? document.documentElement.outerHTML : null;
 
-/** A page that goes on with what was taken home, and where it can be opened by a link. Rejects where the page can't be had. */
-export async function pageWith(
+/** The solo lab as one file, and the address of its public copy. */
+type BlankPage = { readonly html: string; readonly home: string | null };
+
+/** Rejects where the page can't be had. */
+export async function blankPage(texts: HomeTexts, folder = clientFolder()): Promise<BlankPage> {
+  const [html, home] = await Promise.all([wholePage ?? fetchPage(folder, texts), publicHome(folder)]);
+  return { html, home };
+}
+
+/** A page that goes on with what was taken home, and where it can be opened by a link. */
+export function pageWith(
+  { html, home }: BlankPage,
   saved: Uint8Array,
   texts: HomeTexts,
-  folder = clientFolder(),
-): Promise<{ readonly page: string; readonly link: string | null }> {
+): { readonly page: string; readonly link: string | null } {
   const data = toBase64(saved);
-  const home = await publicHome(folder);
   const link = home === null || data.length > linkLengthMax ? null : `${home}${homeHash(data)}`;
-  const page = new DOMParser().parseFromString(wholePage ?? (await fetchPage(folder, texts)), 'text/html');
+  const page = new DOMParser().parseFromString(html, 'text/html');
   page.getElementById(placeId)?.remove();
   const place = page.createElement('script');
   Object.assign(place, { id: placeId, type: 'text/plain', textContent: data });

@@ -5,7 +5,7 @@ import type { Enlarged, Evidence, GroupInfo, Replayed, RoomInfo, Shown, Status }
 import { Listeners } from '../mesh/index.js';
 import type { Quorate, Room } from '../room/index.js';
 import type { ActiveFault, HomeOptions, HomeTexts, SavedHome, StoodStill } from '../views/index.js';
-import { stillKey } from './still-key.js';
+import { animalsIn, stillKey } from './stills.js';
 
 /** A new status redraws all that shows some of it, so it comes no more often than a person can read. */
 const statusEveryMs = (): number => 250;
@@ -73,8 +73,13 @@ export class RoomSignals {
   }
 
   stills(): readonly StoodStill[] {
-    const stills = this.#room?.trace.images.stills ?? [];
-    return stills.map((each) => ({ key: stillKey(each), sinceMs: each.sinceMs }));
+    const room = this.#room;
+    if (room === null) return [];
+    return room.trace.images.stills.map((each) => ({
+      key: stillKey(each),
+      sinceMs: each.sinceMs,
+      ownAnimal: (animals) => animalsIn(room, animals, each.run.servers)(room.self),
+    }));
   }
 
   /** From now on the signals tell of this room, to which `quorate` is attached. */

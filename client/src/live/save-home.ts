@@ -3,8 +3,8 @@ import type { Room } from '../room/index.js';
 import { type TakeHomeOptions, takeHome, writeHome } from '../solo/take-home.js';
 import type { TakenHome } from '../solo/taken-home.js';
 import type { HomeOptions, HomeTexts, SavedHome } from '../views/index.js';
-import { pageWith } from './home-page.js';
-import { stillKey } from './still-key.js';
+import { blankPage, pageWith } from './home-page.js';
+import { animalsIn, stillKey } from './stills.js';
 
 /** Who has told nothing by then sleeps: it is left out. */
 const asleepAfterMs = 5_000;
@@ -21,15 +21,20 @@ export async function saveHome(
   folder?: URL,
 ): Promise<SavedHome> {
   const stills = room?.trace.images.stills ?? [];
-  const isStill = room?.runInView?.paused === true;
+  // After the end tabs close one by one: who was there at the end comes along.
+  const isStill = room?.runInView?.paused === true && room.document?.ended !== true;
   // Who comes too late has what all saw last.
   const run = (stills.find((each) => stillKey(each) === still) ?? (isStill ? undefined : stills.at(-1)))?.run;
   if (room === null || (run === undefined && !isStill)) throw new Error(texts.runs);
   const animalOf = animalsIn(room, texts.animals, (run ?? room.runInView)?.servers ?? []);
-  const taken = await told(room, animalOf, run === undefined ? {} : { run });
+  // At once: the laptop that has the page may be about to leave.
+  const [taken, blank] = await Promise.all([
+    told(room, animalOf, run === undefined ? {} : { run }),
+    blankPage(texts, folder),
+  ]);
   if (taken === null) throw new Error(texts.late);
   const name = animalOf(room.self);
-  const { page, link } = await pageWith(writeHome({ ...taken, homework }), texts, folder);
+  const { page, link } = pageWith(blank, writeHome({ ...taken, homework }), texts);
   const file = URL.createObjectURL(new Blob([page], { type: 'text/html' }));
   return {
     name,
@@ -56,19 +61,4 @@ async function told(
     if (nowMs - startMs > toldWithinMs) return null;
     await new Promise((resolve) => setTimeout(resolve, lookEveryMs));
   }
-}
-
-/** The same at every tab: first the run's servers, then all others by their ids. */
-function animalsIn(
-  room: Room,
-  animals: readonly string[],
-  servers: readonly NodeId[],
-): (node: NodeId) => string {
-  const others = room.info().tabs.map(({ id }) => id);
-  const all = [...new Set([...servers, ...others.sort()])];
-  return (node) => {
-    const at = all.indexOf(node);
-    const round = Math.floor(at / animals.length);
-    return `${animals[at % animals.length]}${round === 0 ? '' : ` ${round + 1}`}`;
-  };
 }

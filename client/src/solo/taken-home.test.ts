@@ -84,6 +84,26 @@ test('a crashed node is crashed at home, and comes back with its disk; a closed 
   home.until(() => crashed.quorate.status().commitIndex === home.host.quorate.status().commitIndex);
 });
 
+test('a room that is ended without a pause is taken home, also by who asks only when others have gone', async () => {
+  const lesson = virtualClass(4, 2);
+  const [host, gone, slow] = [lesson.host, lesson.tab(1), lesson.tab(3)];
+  await lesson.answer(host.quorate.start({ protocol: 'raft' }));
+  await lesson.answer(host.quorate.submit({ op: 'put', path: '/lunch', value: 'pizza' }));
+  await lesson.answer(host.quorate.endRoom());
+  lesson.advance(2_000);
+  gone.close();
+  lesson.advance(20_000);
+  const { run } = slow.room.trace.images.stills.at(-1) ?? expect.fail();
+  const taken = () => takeHome(slow.room, (id) => id.slice(0, 8), { run })?.home;
+  lesson.until(() => taken()?.nodes.every(({ was }) => was === 'here') === true);
+  const home = classFromHome(readHome(writeHome(taken() ?? expect.fail())), 2);
+  expect(home.tabs).toHaveLength(4);
+  await home.answer(home.host.quorate.resume());
+  expect(await home.answer(home.host.quorate.submit({ op: 'get', path: '/lunch' }))).toMatchObject({
+    value: 'pizza',
+  });
+});
+
 test('earlier times that all stood still are there, too, as all was then', async () => {
   const lesson = virtualClass(3, 4);
   const { host } = lesson;

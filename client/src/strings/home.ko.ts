@@ -12,8 +12,11 @@ export const homeKo: typeof homeEn = {
   whichMoment: '언제 멈췄던 순간인가요?',
   thisMoment: '지금',
   working: '노드들이 가지고 있는 것을 모으는 중이에요…',
-  youAre: (animal) => `거기서 쓰는 내 이름: ${animal}`,
-  names: '모두의 이름이 동물 이름으로 바뀌어요. 쓴 말은 그대로 남아요.',
+  youAre: (animal) => `집에서 쓰는 내 이름: ${animal}.`,
+  names: '모두의 이름이 동물 이름으로 바뀌어요.',
+  stays: '쓴 말은 그대로 남아요.',
+  stayOpen:
+    '지금 모든 휴대폰에 이 화면이 떠 있어요. 모두에게 ‘파일로 저장’이 보일 때까지 노트북을 켜 두세요.',
   save: '파일로 저장',
   link: '여기서 열기',
   copyLink: '링크 복사',

@@ -168,6 +168,11 @@ function ProblemPage() {
   const name = isOver ? new URLSearchParams(location.search).get('name') : null;
   const isOut = problem?.code === 'removed';
   const front = frontOf(app);
+  // A class of one's own has no time any more once it has ended.
+  const isLiveEnd = isOver && app.server !== undefined;
+  useEffect(() => {
+    if (isLiveEnd) loadRunScreens(app.room);
+  }, [isLiveEnd]);
   return (
     <main class="front">
       <h1>{problem === null ? text.problem.title : headingOf(problem)}</h1>
@@ -176,12 +181,13 @@ function ProblemPage() {
           <p class="what" role="alert">
             {text.errors[problem.code]}
           </p>
+          {isLiveEnd && <RunScreen view="left" />}
           <ProblemDetail problem={problem} asked={asked} />
         </>
       )}
       <div class="buttons">
         {name !== null && (
-          <a class="button main" href={`${front}?${new URLSearchParams({ host: '1', name })}`}>
+          <a class="button" href={`${front}?${new URLSearchParams({ host: '1', name })}`}>
             {text.problem.openNew}
           </a>
         )}
@@ -191,7 +197,7 @@ function ProblemPage() {
           </a>
         )}
         <a
-          class={name === null && !isOut ? 'button main' : 'button'}
+          class={!isOver && !isOut ? 'button main' : 'button'}
           href={asked === null ? front : `${front}?room=${encodeURIComponent(asked)}`}
         >
           {text.problem.again}

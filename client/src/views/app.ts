@@ -116,7 +116,12 @@ export type HomeTexts = {
 };
 
 /** A time that a run stood still; since when, ms since 1970. */
-export type StoodStill = { readonly key: string; readonly sinceMs: number };
+export type StoodStill = {
+  readonly key: string;
+  readonly sinceMs: number;
+  /** This tab's name at home. */
+  ownAnimal(animals: readonly string[]): string;
+};
 
 /** `still`: the key of one of `stills`; null: as it stands still now. */
 export type HomeOptions = { readonly homework?: SetHomework | null; readonly still?: string | null };

@@ -18,7 +18,7 @@ export { EvidenceList } from './parts/EvidenceList.js';
 export { Keys } from './parts/Keys.js';
 export { RefusedList } from './parts/RefusedList.js';
 export { RoomNotices } from './parts/RoomNotices.js';
-export { TakeHome } from './parts/TakeHome.js';
+export { TakeHome, TakeHomeAtEnd } from './parts/TakeHome.js';
 export { reducers } from './reducers.js';
 export { Stage } from './stage/Stage.js';
 export { Replays } from './wall/Replays.js';

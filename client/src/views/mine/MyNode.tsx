@@ -8,7 +8,7 @@ import { KeepOn } from '../parts/KeepOn.js';
 import { NodeFaults } from '../parts/NodeFaults.js';
 import { useWords } from '../parts/protocol-words.js';
 import { Became, DecidedSoFar, SayWords } from '../parts/SayWords.js';
-import { TakeHomeButton } from '../parts/TakeHome.js';
+import { TakeHomeLine } from '../parts/TakeHome.js';
 import { Together } from '../parts/Together.js';
 import { useBriefly } from '../parts/useBriefly.js';
 import { useScreen } from '../screen.js';
@@ -44,7 +44,7 @@ export function MyNode() {
       </div>
       <div class="mine-still">
         <PaceMark />
-        <TakeHomeButton isAlways />
+        <TakeHomeLine />
       </div>
       <RoleCard member={member} />
       {member !== undefined && isCrashed && <OwnFaults member={member} />}

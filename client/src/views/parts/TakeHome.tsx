@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { runStrings, strings, timeOfDay } from '../../strings/index.js';
-import type { SetHomework as Homework, SavedHome } from '../app.js';
+import type { App, SetHomework as Homework, SavedHome } from '../app.js';
 import { goalText } from '../exercise/Homework.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
@@ -9,13 +9,52 @@ import { Sentence } from './Sentence.js';
 import { SetHomework } from './SetHomework.js';
 import { useBriefly } from './useBriefly.js';
 
-/** While all stands still: the way to a page of one's own that goes on from there. `isAlways`: afterwards, too. */
-export function TakeHomeButton({ isAlways = false }: { readonly isAlways?: boolean }) {
+/** While all stands still: the way to a page of one's own that goes on from there. */
+export function TakeHomeButton() {
+  const screen = useScreen();
+  return screen.isOn && screen.app.status.value.paused && mayTake(screen.app) ? <OpenButton /> : null;
+}
+
+/** The same on a phone, which says who one is there. It stays when the class goes on. */
+export function TakeHomeLine() {
+  const { app } = useScreen();
+  const { home: text, animals } = runStrings.value;
+  // Read first: nothing else tells of a new time that all stands still.
+  const { paused } = app.status.value;
+  const last = app.stills().at(-1);
+  if (last === undefined || !mayTake(app)) return null;
+  if (!paused) return <OpenButton />;
+  return (
+    <>
+      <OpenButton />
+      <p class="take-home-line">
+        <strong>{text.youAre(last.ownAnimal(animals))}</strong> {text.stays}
+      </p>
+    </>
+  );
+}
+
+/** What is left of a room that has ended: nobody has to ask for it. */
+export function TakeHomeAtEnd() {
+  const { app, isHost } = useScreen();
+  // A node that comes back learns a moment later that its run stands still.
+  const isThere = app.status.value.paused || app.stills().length > 0;
+  if (!isThere || !mayTake(app)) return null;
+  return (
+    <section class="panel take-home-at-end">
+      <TakeHome />
+      {isHost && <p class="soft">{runStrings.value.home.stayOpen}</p>}
+    </section>
+  );
+}
+
+function mayTake({ watching, takeHome }: App): boolean {
+  return !watching && takeHome !== null;
+}
+
+function OpenButton() {
   const screen = useScreen();
   const text = runStrings.value.home;
-  const { paused } = screen.app.status.value;
-  const isThere = (screen.isOn && paused) || (isAlways && screen.app.stills().length > 0);
-  if (!isThere || screen.app.watching || screen.app.takeHome === null) return null;
   return (
     <Button
       kind="quiet"
@@ -37,6 +76,7 @@ export function TakeHome() {
   const [why, setWhy] = useState<string | null>(null);
   const [homework, setHomework] = useState<Homework | null>(null);
   const [still, setStill] = useState<string | null>(null);
+  const [tries, setTries] = useState(0);
   const stills = app.stills();
   const last = app.status.value.paused ? undefined : stills.at(-1);
   const earlier = mayManage ? stills.slice(0, -1) : [];
@@ -52,7 +92,7 @@ export function TakeHome() {
     return () => {
       isWanted = false;
     };
-  }, [app, homework, still]);
+  }, [app, homework, still, tries]);
   return (
     <div class="take-home">
       <h2>{text.title}</h2>
@@ -75,16 +115,21 @@ export function TakeHome() {
         </label>
       )}
       {why !== null && (
-        <p class="trouble" role="alert">
-          {why}
-        </p>
+        <>
+          <p class="trouble" role="alert">
+            {why}
+          </p>
+          <div class="buttons">
+            <Button onClick={() => setTries(tries + 1)}>{strings.value.problem.retry}</Button>
+          </div>
+        </>
       )}
       {saved === null && why === null && <p role="status">{text.working}</p>}
       {saved !== null && (
         <>
           {homework === null ? (
             <p>
-              <strong>{text.youAre(saved.name)}</strong> {text.names}
+              <strong class="you-are">{text.youAre(saved.name)}</strong> {text.names} {text.stays}
             </p>
           ) : (
             <p>
