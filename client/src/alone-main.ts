@@ -1,4 +1,11 @@
-import { beginning, nodeRunIn, parseAloneAddress, shownIn, triesIn } from './live/alone-address.js';
+import {
+  beginning,
+  nodeRunIn,
+  nodeSearch,
+  parseAloneAddress,
+  shownIn,
+  triesIn,
+} from './live/alone-address.js';
 import { ExerciseApp } from './live/exercise-app.js';
 import { FreePlay } from './live/free-play.js';
 import { broughtHome } from './live/home-page.js';
@@ -91,8 +98,7 @@ function beNode(first: NodeRun, element: Element): void {
     {
       first,
       play: async ({ protocol, seed }) => (await import('./be-node/index.js')).playStops(protocol, seed),
-      showAddress: ({ protocol, seed }) =>
-        history.replaceState(null, '', signed(`?node=${protocol}&seed=${seed}`)),
+      showAddress: (run) => history.replaceState(null, '', signed(nodeSearch(run))),
     },
     element,
   );
@@ -135,7 +141,7 @@ function openDropped(element: Element): void {
 }
 
 const nodeRun = nodeRunIn(location.search);
-const isRecorded = ['seed', 'scenario', 'recorded'].some((name) => params.has(name));
+const isRecorded = nodeRun === null && ['seed', 'scenario', 'recorded'].some((name) => params.has(name));
 
 async function show(element: Element): Promise<void> {
   const other = isRecorded ? null : otherMaker(location.search);

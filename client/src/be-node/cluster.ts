@@ -96,17 +96,23 @@ export class Cluster<
     await this.stage.run(this.stage.nowMs + ms, () => false);
   }
 
+  /** All that reaches your node of what is done now, and what its Process does about each. */
+  protected async watch(deed: () => Promise<void> | void): Promise<readonly Delivered<Message, Seen>[]> {
+    const delivered: Delivered<Message, Seen>[] = [];
+    this.#delivered = delivered;
+    await deed();
+    await this.settle();
+    this.#delivered = null;
+    return delivered;
+  }
+
   /** The first message of this type that comes from somebody of what is done now. */
   async heard(
     type: Message['type'],
     from: NodeId,
     deed: () => Promise<void> | void,
   ): Promise<Arrival<Message, Seen>> {
-    const delivered: Delivered<Message, Seen>[] = [];
-    this.#delivered = delivered;
-    await deed();
-    await this.settle();
-    this.#delivered = null;
+    const delivered = await this.watch(deed);
     const found = delivered.find((each) => each.from === from && each.message.type === type);
     assert(found !== undefined, `a scene brings you ${type}`);
     const { effects, ...arrival } = found;

@@ -12,14 +12,15 @@ export function shuffled<Item>(random: RandomState, items: readonly Item[]): rea
   return items.flatMap(() => left.splice(nextInt(random, 0, left.length - 1), 1));
 }
 
-/** Some scenes of each kind, in an order of their own, by their names. */
+/** Some scenes of each kind, in an order of their own, by their names. Those of `always` take places of the accepted. */
 export function drawScenes<Scene extends string>(
   random: RandomState,
   accepted: { readonly [scene in Scene]?: unknown },
   refused: { readonly [scene in Scene]?: unknown },
+  always: readonly Scene[] = [],
 ): readonly Scene[] {
   const some = (of: object) => shuffled(random, Object.keys(of) as Scene[]).slice(0, stopsOfEach);
-  return shuffled(random, [...some(accepted), ...some(refused)]);
+  return shuffled(random, [...always, ...some(accepted).slice(always.length), ...some(refused)]);
 }
 
 /** Words to be said: none comes again soon. */

@@ -1,10 +1,10 @@
-import { type PaxosStop, playPaxos } from './paxos/stops.js';
+import { type PaxosStop, playPaxos, type WordStop } from './paxos/stops.js';
 import { playRaft, type RaftStop } from './raft/stops.js';
 
-export type { PaxosStop, RaftStop };
+export type { PaxosStop, RaftStop, WordStop };
 
 /** A message at your node whose answer is a decision, and what the protocol has answered. */
-export type Stop = RaftStop | PaxosStop;
+export type Stop = RaftStop | PaxosStop | WordStop;
 export type NodeProtocol = Stop['protocol'];
 
 const playedBy: { readonly [protocol in NodeProtocol]: (seed: number) => Promise<readonly Stop[]> } = {

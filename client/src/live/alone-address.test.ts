@@ -6,6 +6,7 @@ import {
   homeHash,
   keepHome,
   nodeRunIn,
+  nodeSearch,
   parseAloneAddress,
   shownIn,
 } from './alone-address.js';
@@ -32,11 +33,15 @@ test('the address holds the moment, and what it can’t have is left out', () =>
   expect(parseAloneAddress('?free=1e9')).toEqual({ tabs: 5 });
 });
 
-test('the address of a run in which somebody is a node holds protocol and seed', () => {
-  expect(nodeRunIn('?node=paxos&seed=12')).toEqual({ protocol: 'paxos', seed: 12 });
+test('the address of a run in which somebody is a node holds protocol, seed and the answers so far', () => {
+  expect(nodeRunIn('?node=paxos&seed=12')).toEqual({ protocol: 'paxos', seed: 12, given: [] });
+  const run = { protocol: 'paxos', seed: 3, given: ['no', 'tea', 'yes'] } as const;
+  expect(nodeRunIn(signed(nodeSearch(run)))).toEqual(run);
+  for (const given of ['no..yes', '<b>', 'no.'.repeat(8).concat('no')])
+    expect(nodeRunIn(`?node=raft&given=${given}`)?.given).toEqual([]);
   expect(nodeRunIn('?seed=12')).toBeNull();
   for (const seed of ['', '-1', '1.5', '1e99', 'x'])
-    expect(nodeRunIn(`?node=constructor&seed=${seed}`)).toEqual({ protocol: 'raft', seed: 1 });
+    expect(nodeRunIn(`?node=constructor&seed=${seed}`)).toEqual({ protocol: 'raft', seed: 1, given: [] });
 });
 
 test('an address names the version that has written it', () => {

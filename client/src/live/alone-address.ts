@@ -44,7 +44,7 @@ export function parseAloneAddress(search: string): ExerciseAddress | FreeAddress
   };
 }
 
-/** `?node=raft&seed=3`: the run in which somebody is a node; null where the address asks for none. */
+/** `?node=raft&seed=3&given=yes.no`: the run in which somebody is a node; null where the address asks for none. */
 export function nodeRunIn(search: string): NodeRun | null {
   const params = new URLSearchParams(search);
   if (!params.has('node')) return null;
@@ -52,7 +52,13 @@ export function nodeRunIn(search: string): NodeRun | null {
   return {
     protocol: params.get('node') === 'paxos' ? 'paxos' : 'raft',
     seed: Number.isSafeInteger(seed) && seed > 0 ? seed : 1,
+    given: /^[a-z]+(?:\.[a-z]+){0,7}$/.exec(params.get('given') ?? '')?.[0].split('.') ?? [],
   };
+}
+
+/** `nodeRunIn` reads it. */
+export function nodeSearch({ protocol, seed, given }: NodeRun): string {
+  return `?node=${protocol}&seed=${seed}${given.length === 0 ? '' : `&given=${given.join('.')}`}`;
 }
 
 /** Behind the screen's name in the fragment, which no server is sent. */

@@ -1,4 +1,4 @@
-import type { PaxosStop, RaftStop } from '../be-node/index.js';
+import type { PaxosStop, RaftStop, WordStop } from '../be-node/index.js';
 
 /** Why Raft has answered so. `who`: the sender of the message; `votedFor`: who has your vote. */
 type RaftBecause = { readonly [scene in RaftStop['scene']]: (who: string, votedFor: string) => string };
@@ -20,10 +20,12 @@ export const beNodeEn = {
   right: {
     yes: (protocol: string) => `Right. ${protocol} says yes, too.`,
     no: (protocol: string) => `Right. ${protocol} says no, too.`,
+    word: (protocol: string, word: string) => `Right. ${protocol} proposes “${word}”, too.`,
   },
   wrong: {
     yes: (protocol: string) => `${protocol} says yes.`,
     no: (protocol: string) => `${protocol} says no.`,
+    word: (protocol: string, word: string) => `${protocol} proposes “${word}”.`,
   },
   next: 'Next',
   result: (right: number, of: number, protocol: string) => `${right} of ${of} as ${protocol} answers`,
@@ -94,6 +96,13 @@ export const beNodeEn = {
         : `You have promised to accept nothing with a number below ${number}.`,
     accepted: (number: number, word: string) => `You have accepted “${word}”, with number ${number}.`,
     promise: 'Promise',
+    whichWord: (wanted: string, number: number) =>
+      `You want “${wanted}”, and have three promises for number ${number}. What do you propose?`,
+    told: (who: string, number: number, word: string) =>
+      `${who} has accepted “${word}”, with number ${number}.`,
+    propose: (word: string) => `Propose “${word}”`,
+    highestWord: (word: string) =>
+      `Of all that you were told, “${word}” has the highest number. It may be chosen already, so you may not propose your own.`,
     glossary: [
       'Somebody proposes a word. If three of the five accept it, it is chosen, once and for all.',
       'Two may want to propose at once. So each takes a number first, higher than all that it has heard of.',
@@ -102,7 +111,8 @@ export const beNodeEn = {
     rules: {
       promise: 'Promise, unless a higher number has your promise (Paxos Made Simple, phase 1)',
       accept: 'Accept, unless a higher number has your promise (Paxos Made Simple, phase 2)',
-    } satisfies { readonly [rule in PaxosStop['rule']]: string },
+      propose: 'Propose the accepted word with the highest number (Paxos Made Simple, phase 2)',
+    } satisfies { readonly [rule in (PaxosStop | WordStop)['rule']]: string },
     because: {
       newerNumber: () => 'Your promise keeps lower numbers out. A higher one gets a promise, too.',
       tellsWord: (who, word) =>

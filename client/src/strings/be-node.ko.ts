@@ -16,10 +16,12 @@ export const beNodeKo: typeof beNodeEn = {
   right: {
     yes: (protocol) => `맞습니다. ${protocol}의 대답도 “예”입니다.`,
     no: (protocol) => `맞습니다. ${protocol}의 대답도 “아니요”입니다.`,
+    word: (protocol, word) => `맞습니다. ${protocol}의 제안도 “${word}”입니다.`,
   },
   wrong: {
     yes: (protocol) => `${protocol}의 대답은 “예”입니다.`,
     no: (protocol) => `${protocol}의 대답은 “아니요”입니다.`,
+    word: (protocol, word) => `${protocol}의 제안은 “${word}”입니다.`,
   },
   next: '다음',
   result: (right, of, protocol) => `${of}개 중 ${right}개를 ${protocol}처럼 대답했습니다`,
@@ -95,6 +97,13 @@ export const beNodeKo: typeof beNodeEn = {
         : `${number}보다 작은 번호는 받아들이지 않겠다고 약속했습니다.`,
     accepted: (number, word) => `번호 ${number}의 ${josa(`“${word}”`, '을/를')} 받아들였습니다.`,
     promise: '약속하기',
+    whichWord: (wanted, number) =>
+      `당신은 ${josa(`“${wanted}”`, '을/를')} 원하고, 번호 ${number}에 셋의 약속을 받았습니다. 무엇을 제안할까요?`,
+    told: (who, number, word) =>
+      `${josa(who, '은/는')} 번호 ${number}의 ${josa(`“${word}”`, '을/를')} 받아들였다고 합니다.`,
+    propose: (word) => `“${word}” 제안하기`,
+    highestWord: (word) =>
+      `전해 들은 것 중에서 “${word}”의 번호가 가장 큽니다. 이미 정해진 낱말일 수도 있으니 내 낱말은 제안할 수 없습니다.`,
     glossary: [
       '누군가 낱말을 제안합니다. 다섯 중 셋이 받아들이면 그 낱말로 정해지고, 다시는 바뀌지 않습니다.',
       '둘이 한꺼번에 제안하려 할 수도 있습니다. 그래서 먼저 지금까지 들은 것보다 큰 번호를 고릅니다.',
@@ -103,6 +112,7 @@ export const beNodeKo: typeof beNodeEn = {
     rules: {
       promise: '더 큰 번호에 약속하지 않았으면 약속한다 (Paxos Made Simple, 1단계)',
       accept: '더 큰 번호에 약속하지 않았으면 받아들인다 (Paxos Made Simple, 2단계)',
+      propose: '받아들여진 낱말 중 번호가 가장 큰 것을 제안한다 (Paxos Made Simple, 2단계)',
     },
     because: {
       newerNumber: () => '약속은 더 작은 번호를 막을 뿐입니다. 더 큰 번호에는 다시 약속합니다.',

@@ -1,7 +1,7 @@
 import type { PaxosMessage } from '@quorate/shared/consensus/paxos';
 import type { NodeId } from '@quorate/shared/core';
 import { type Arrival, you } from '../cluster.js';
-import type { PaxosCluster } from './paxos-cluster.js';
+import type { PaxosCluster, Proposed } from './paxos-cluster.js';
 
 /** Four nodes beside yours. */
 export type Cast = readonly [a: NodeId, b: NodeId, c: NodeId, d: NodeId];
@@ -85,6 +85,23 @@ export const refused = {
     return cluster.heard('accept', b, () => cluster.post('deliver', 'Accept', b, you));
   },
 } as const satisfies { readonly [name: string]: Scene };
+
+/** Where the answer is a word: two have each accepted their own, and their promises make your majority. You want the third. */
+export async function highestWord<Seen>(
+  cluster: PaxosCluster<Seen>,
+  [a, b, c, d]: Cast,
+  [first, second, third]: readonly [string, string, string],
+): Promise<Proposed> {
+  await cluster.post('hold', 'Accept', a, you, b, c, d);
+  await cluster.post('hold', 'Accept', b, you, a, c, d);
+  await cluster.post('hold', 'Accept', you, a, b, c, d);
+  // Whoever has accepted the first word would tell of it.
+  await cluster.post('hold', 'Prepare', b, a);
+  await cluster.post('hold', 'Prepare', you, c, d);
+  await cluster.propose(a, first);
+  await cluster.propose(b, second);
+  return cluster.proposeYours(third);
+}
 
 export const scenes = { ...accepted, ...refused };
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { accepted, refused } from './scenes.js';
+import { refused } from './scenes.js';
 import { type PaxosStop, playPaxos } from './stops.js';
 
 const seeds = process.env['QUORATE_FULL'] === '1' ? 100 : 8;
@@ -14,11 +14,17 @@ it('asks eight things where words are to be agreed on, each another, and half of
 }, async () => {
   for (let seed = 1; seed <= seeds; seed++) {
     const stops = await playPaxos(seed);
-    expect(new Set(stops.map(({ scene }) => scene))).toEqual(
-      new Set(Object.keys({ ...accepted, ...refused })),
-    );
+    const scenes = new Set(stops.map(({ scene }) => scene));
+    expect([stops.length, scenes.size, scenes.has('highestWord')]).toEqual([8, 8, true]);
     expect(stops.filter(({ answer }) => answer === 'no')).toHaveLength(4);
     for (const stop of stops) {
+      if (stop.rule === 'propose') {
+        // Phase 2a.
+        const [highest, lower] = stop.told.toSorted((one, other) => other.number - one.number);
+        expect(stop.answer).toBe(highest?.word);
+        expect(new Set([highest?.word, lower?.word ?? stop.wanted, stop.wanted]).size).toBe(3);
+        continue;
+      }
       const { scene, answer, known, asked } = stop;
       expect([seed, scene, answer]).toEqual([seed, scene, scene in refused ? 'no' : 'yes']);
       expect([seed, scene, answerOf(stop)]).toEqual([seed, scene, answer]);

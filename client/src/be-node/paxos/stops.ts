@@ -2,8 +2,8 @@ import type { PaxosState, Value } from '@quorate/shared/consensus/paxos';
 import { assert, seedRandom } from '@quorate/shared/core';
 import { readPayload } from '@quorate/shared/wire';
 import { drawScenes, drawWords, shuffled } from '../draw.js';
-import { PaxosCluster } from './paxos-cluster.js';
-import { accepted, refused, ruleOf, scenes } from './scenes.js';
+import { PaxosCluster, type Proposed } from './paxos-cluster.js';
+import { accepted, highestWord, refused, ruleOf, scenes } from './scenes.js';
 
 const wordLengthMax = 40;
 
@@ -22,17 +22,36 @@ export type PaxosStop = {
   readonly answer: 'yes' | 'no';
 };
 
+/** Your node has its third promise, and which word Paxos has proposed then. */
+export type WordStop = {
+  readonly protocol: 'paxos';
+  readonly scene: 'highestWord';
+  readonly rule: 'propose';
+  /** What you would like to propose. */
+  readonly wanted: string;
+  readonly number: number;
+  /** What those have accepted whose promises make a majority with yours. */
+  readonly told: readonly { readonly from: string; readonly number: number; readonly word: string }[];
+  readonly answer: string;
+};
+
 /** Has words be agreed on, one time after the other, and answers with a moment of each at which your node is asked. */
-export async function playPaxos(seed: number): Promise<readonly PaxosStop[]> {
+export async function playPaxos(seed: number): Promise<readonly (PaxosStop | WordStop)[]> {
   const random = seedRandom(seed, 'be-node');
   const nextWord = drawWords(random);
-  const stops: PaxosStop[] = [];
-  for (const scene of drawScenes<PaxosStop['scene']>(random, accepted, refused)) {
+  const stops: (PaxosStop | WordStop)[] = [];
+  const drawn = drawScenes<(PaxosStop | WordStop)['scene']>(random, accepted, refused, ['highestWord']);
+  for (const scene of drawn) {
     const cluster = new PaxosCluster(knownTo);
     await cluster.begin(seed);
     const [a, b, c, d] = shuffled(random, cluster.others);
     assert(a !== undefined && b !== undefined && c !== undefined && d !== undefined, 'there are five nodes');
-    const arrival = await scenes[scene](cluster, [a, b, c, d], [nextWord(), nextWord(), nextWord()]);
+    const words = [nextWord(), nextWord(), nextWord()] as const;
+    if (scene === 'highestWord') {
+      stops.push(wordStop(words[2], await highestWord(cluster, [a, b, c, d], words)));
+      continue;
+    }
+    const arrival = await scenes[scene](cluster, [a, b, c, d], words);
     const { from, message, seen: known, answer } = arrival;
     assert(message.type === 'prepare' || message.type === 'accept', 'a scene brings something to decide');
     const word = message.type === 'accept' ? wordOf(message.value) : null;
@@ -40,6 +59,25 @@ export async function playPaxos(seed: number): Promise<readonly PaxosStop[]> {
     stops.push({ protocol: 'paxos', scene, rule: ruleOf[scene], known, asked, answer });
   }
   return stops;
+}
+
+function wordStop(wanted: string, { promises, accept }: Proposed): WordStop {
+  const told = promises
+    .flatMap(({ from, accepted }) =>
+      accepted === null ? [] : [{ from, number: accepted.ballot, word: wordOf(accepted.value) }],
+    )
+    // Their order must not give the answer away.
+    .sort((one, other) => one.from.localeCompare(other.from));
+  const answer = wordOf(accept.value);
+  return {
+    protocol: 'paxos',
+    scene: 'highestWord',
+    rule: 'propose',
+    wanted,
+    number: accept.ballot,
+    told,
+    answer,
+  };
 }
 
 function knownTo({ acceptor: { promised, accepted } }: PaxosState): PaxosStop['known'] {

@@ -1,10 +1,9 @@
 import type { Stop } from '../../be-node/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
-import { protocolName } from '../parts/protocol-names.js';
 import { Sentence } from '../parts/Sentence.js';
 import { LogTable } from './LogTable.js';
-import { sayAsked, sayChoices, sayKnown, sayRule, sayWhy } from './say.js';
+import { sayAnswer, sayAsked, sayChoices, sayKnown, sayRule, sayWhy } from './say.js';
 
 type Props = {
   readonly stop: Stop;
@@ -15,13 +14,10 @@ type Props = {
   readonly goOn: () => void;
 };
 
-/** A message has come: what it wants, what the node knows, and two answers. */
+/** A message has come: what it wants, what the node knows, and what it can answer. */
 export function AtStop({ stop, isFirst, given, give, goOn }: Props) {
   const text = runStrings.value.beNode;
   const own = text[stop.protocol];
-  const name = protocolName(stop.protocol);
-  const { answer } = stop;
-  const choices = sayChoices(stop);
   return (
     <>
       {isFirst && <p class="soft">{own.task}</p>}
@@ -33,7 +29,7 @@ export function AtStop({ stop, isFirst, given, give, goOn }: Props) {
       </p>
       {stop.protocol === 'raft' && <LogTable stop={stop} />}
       <div class="be-node-choices">
-        {(['yes', 'no'] as const).map((choice) => (
+        {Object.entries(sayChoices(stop)).map(([choice, said]) => (
           <Button
             key={choice}
             pressed={given === choice}
@@ -41,7 +37,7 @@ export function AtStop({ stop, isFirst, given, give, goOn }: Props) {
             onClick={() => give(choice)}
           >
             <span>
-              <Sentence text={choices[choice]} />
+              <Sentence text={said} />
             </span>
           </Button>
         ))}
@@ -49,7 +45,7 @@ export function AtStop({ stop, isFirst, given, give, goOn }: Props) {
       <div class="be-node-verdict" role="status">
         {given !== null && (
           <>
-            <p class="said">{(given === answer ? text.right : text.wrong)[answer](name)}</p>
+            <p class="said">{sayAnswer(stop, given === stop.answer)}</p>
             <p>
               <Sentence text={sayWhy(stop)} />
             </p>

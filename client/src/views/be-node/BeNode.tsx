@@ -6,8 +6,12 @@ import { Tabs } from '../parts/Tabs.js';
 import { LanguageAndTheme } from '../parts/TopBar.js';
 import { Run } from './Run.js';
 
-/** The run that somebody is a node in. */
-export type NodeRun = { readonly protocol: NodeProtocol; readonly seed: number };
+/** The run that somebody is a node in, and the answers that were given so far. */
+export type NodeRun = {
+  readonly protocol: NodeProtocol;
+  readonly seed: number;
+  readonly given: readonly Stop['answer'][];
+};
 
 /** Where runs come from that stop at somebody's node. */
 export type NodeRuns = {
@@ -24,7 +28,7 @@ export function BeNode({ first, play, showAddress }: NodeRuns) {
   const text = runStrings.value.beNode;
   const [run, setRun] = useState(first);
   const [trouble, setTrouble] = useState<string | null>(null);
-  const { protocol, seed } = run;
+  const { protocol, seed, given } = run;
   const act = (action: () => Promise<unknown>): void => {
     setTrouble(null);
     action().catch((cause: unknown) => setTrouble(cause instanceof Error ? cause.message : String(cause)));
@@ -41,7 +45,7 @@ export function BeNode({ first, play, showAddress }: NodeRuns) {
           label={text.title}
           of={protocols.map((each) => [each, protocolName(each)])}
           shown={protocol}
-          show={(next) => setRun({ protocol: next, seed })}
+          show={(next) => next !== protocol && setRun({ protocol: next, seed, given: [] })}
           arePages
         />
         <span class="space" />
@@ -60,7 +64,9 @@ export function BeNode({ first, play, showAddress }: NodeRuns) {
       <Run
         key={`${protocol} ${seed}`}
         play={(show) => act(async () => show(await play(run)))}
-        playNext={() => setRun({ protocol, seed: seed + 1 })}
+        answers={given}
+        give={(answer) => setRun({ ...run, given: [...given, answer] })}
+        playNext={() => setRun({ protocol, seed: seed + 1, given: [] })}
       />
     </>
   );

@@ -3,7 +3,7 @@ import type { Stop } from '../../be-node/index.js';
 import { runStrings } from '../../strings/index.js';
 import { protocolName } from '../parts/protocol-names.js';
 import { Sentence } from '../parts/Sentence.js';
-import { sayAsked, sayRule, sayWhy } from './say.js';
+import { sayAnswer, sayAsked, sayRule, sayWhy } from './say.js';
 
 type Props = {
   readonly stops: readonly Stop[];
@@ -28,7 +28,7 @@ export function Result({ stops, answers, children }: Props) {
             .filter((stop) => sayRule(stop) === rule)
             .map((stop) => (
               <p key={stop.scene}>
-                <Sentence text={`${sayAsked(stop)} ${text.wrong[stop.answer](name)} ${sayWhy(stop)}`} />
+                <Sentence text={`${sayAsked(stop)} ${sayAnswer(stop, false)} ${sayWhy(stop)}`} />
               </p>
             ))}
         </section>

@@ -7,15 +7,17 @@ import { Result } from './Result.js';
 
 type Props = {
   readonly play: (show: (stops: readonly Stop[]) => void) => void;
+  /** What was answered so far, stop by stop. */
+  readonly answers: readonly Stop['answer'][];
+  readonly give: (answer: Stop['answer']) => void;
   readonly playNext: () => void;
 };
 
 /** From one stop to the next, and what it came to. */
-export function Run({ play, playNext }: Props) {
+export function Run({ play, answers, give, playNext }: Props) {
   const text = runStrings.value.beNode;
   const [stops, setStops] = useState<readonly Stop[]>([]);
-  const [answers, setAnswers] = useState<readonly Stop['answer'][]>([]);
-  const [at, setAt] = useState(0);
+  const [at, setAt] = useState(answers.length);
   useEffect(() => play(setStops), []);
   const stop = stops[at];
   if (stops.length === 0)
@@ -55,7 +57,7 @@ export function Run({ play, playNext }: Props) {
           stop={stop}
           isFirst={at === 0}
           given={answers[at] ?? null}
-          give={(answer) => setAnswers([...answers, answer])}
+          give={give}
           goOn={() => {
             setAt(at + 1);
             scrollTo(0, 0);

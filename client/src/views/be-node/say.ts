@@ -1,5 +1,6 @@
 import type { Stop } from '../../be-node/index.js';
 import { isolated, runStrings } from '../../strings/index.js';
+import { protocolName } from '../parts/protocol-names.js';
 
 /** Nodes by their ids, but for the one that somebody is. */
 const names: { readonly [node: string]: string } = { n2: 'Ada', n3: 'Jun', n4: 'Minji', n5: 'Lea' };
@@ -11,8 +12,10 @@ export function nameOf(node: string): string {
 }
 
 /** What the message wants, in a sentence. */
-export function sayAsked({ protocol, asked }: Stop): string {
+export function sayAsked(stop: Stop): string {
   const { raft, paxos } = runStrings.value.beNode;
+  if (stop.rule === 'propose') return paxos.whichWord(stop.wanted, stop.number);
+  const { protocol, asked } = stop;
   const who = nameOf(asked.from);
   if (protocol === 'paxos') {
     const { number, word } = asked;
@@ -25,8 +28,11 @@ export function sayAsked({ protocol, asked }: Stop): string {
 }
 
 /** What your node has promised, or voted for. */
-export function sayKnown({ protocol, known }: Stop): string {
+export function sayKnown(stop: Stop): string {
   const { raft, paxos } = runStrings.value.beNode;
+  if (stop.rule === 'propose')
+    return stop.told.map(({ from, number, word }) => paxos.told(nameOf(from), number, word)).join(' ');
+  const { protocol, known } = stop;
   if (protocol === 'paxos') {
     const { promised, accepted } = known;
     const promise = paxos.promised(promised);
@@ -37,17 +43,31 @@ export function sayKnown({ protocol, known }: Stop): string {
   return votedFor === null ? raft.notVoted(term) : raft.voted(term, nameOf(votedFor));
 }
 
-/** What can be answered. */
-export function sayChoices({ protocol, asked }: Stop): { readonly [answer in Stop['answer']]: string } {
+/** What can be answered, each with its text. */
+export function sayChoices(stop: Stop): { readonly [answer: string]: string } {
   const { accept, refuse, raft, paxos } = runStrings.value.beNode;
+  if (stop.rule === 'propose') {
+    const words = [stop.wanted, ...stop.told.map(({ word }) => word)];
+    return Object.fromEntries(words.map((word) => [word, paxos.propose(word)]));
+  }
+  const { protocol, asked } = stop;
   if (protocol === 'paxos') return { yes: asked.word === null ? paxos.promise : accept, no: refuse };
   if (asked.wants === 'vote') return { yes: raft.vote(nameOf(asked.from)), no: raft.noVote };
   return { yes: accept, no: refuse };
 }
 
+/** What the protocol has answered, to somebody who has answered the same, or not. */
+export function sayAnswer(stop: Stop, isRight: boolean): string {
+  const said = runStrings.value.beNode[isRight ? 'right' : 'wrong'];
+  const name = protocolName(stop.protocol);
+  return stop.rule === 'propose' ? said.word(name, stop.answer) : said[stop.answer](name);
+}
+
 /** Why the protocol has answered as it did. */
-export function sayWhy({ protocol, scene, known, asked }: Stop): string {
+export function sayWhy(stop: Stop): string {
   const { raft, paxos } = runStrings.value.beNode;
+  if (stop.rule === 'propose') return paxos.highestWord(stop.answer);
+  const { protocol, scene, known, asked } = stop;
   const who = nameOf(asked.from);
   return protocol === 'paxos'
     ? paxos.because[scene](who, known.accepted?.word ?? '')
