@@ -5,7 +5,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { quorateVersion } from '@quorate/shared/core';
 import { beginningOf, exerciseNames, exercises } from '../client/src/exercises/index.js';
-import { solutions } from '../client/src/exercises/testing/tries.js';
+import { failures, solutions, withoutMoment } from '../client/src/exercises/testing/tries.js';
 import { startFirefox } from './support/firefox.js';
 import { root } from './support/root.js';
 import { startSafari } from './support/safari.js';
@@ -78,6 +78,21 @@ for (const name of exerciseNames)
     await expect(page.getByText('Solved.')).toBeVisible({ timeout: 60_000 });
   });
 
+for (const name of exerciseNames)
+  test(`each way to fail at ${name} has a moment that is shown once more @full`, async ({ page }) => {
+    const all: readonly string[] = beginningOf(exercises[name], 'Minji').exercise.moves.map(
+      (move) => move.name,
+    );
+    for (const [, because, ...moves] of failures[name]) {
+      if (withoutMoment.has(because)) continue;
+      await page.goto(
+        `${file}?exercise=${name}&name=Minji&moves=${moves.map((move) => all.indexOf(move)).join('.')}`,
+      );
+      await page.getByRole('button', { name: 'Show how' }).click();
+      await expect(page.getByRole('button', { name: 'Back to now' }), because).toBeVisible();
+    }
+  });
+
 test('somebody answers in a node’s place, and is told what the protocol has answered @full', async ({
   page,
 }) => {
@@ -95,6 +110,16 @@ test('somebody answers in a node’s place, and is told what the protocol has an
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phone.width);
   await page.getByRole('button', { name: 'Another run' }).click();
   await expect(page).toHaveURL(/node=raft&seed=2/);
+});
+
+test('who is a node goes on where the address says, and is told that another version has written it', async ({
+  page,
+}) => {
+  await page.goto(`${file}?node=paxos&seed=1&given=no.no&v=9.9.9`);
+  await expect(page.getByRole('alert')).toContainText('version 9.9.9');
+  await expect(page.getByRole('list', { name: '3 of 8' })).toBeVisible();
+  await page.locator('.be-node-choices .button').first().click();
+  await expect(page).toHaveURL(/given=no\.no\.[a-z]+&/);
 });
 
 test('alone there is nobody to hide a word from: none is a button', async ({ page }) => {

@@ -153,7 +153,9 @@ test('who ends the room without a pause leaves every phone its file, which is sa
   await laptop.evaluate(() => window.quorate.submit({ op: 'put', path: '/lunch', value: 'pizza' }));
   await laptop.evaluate(() => window.quorate.endRoom());
   await student.bringToFront();
-  await expect(student.getByText(/^At home you are (Otter|Badger|Heron)\.$/)).toBeVisible({ timeout: 30_000 });
+  await expect(student.getByText(/^At home you are (Otter|Badger|Heron)\.$/)).toBeVisible({
+    timeout: 30_000,
+  });
   await laptop.close();
   await context.setOffline(true);
   const home = await openHome(context, await saved(student));

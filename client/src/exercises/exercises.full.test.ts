@@ -1,66 +1,8 @@
 import { nextInt, seedRandom } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
 import { exercisesEn } from '../strings/exercises.en.js';
-import { Attempt, beginningOf, type ExerciseName, exerciseNames, exercises } from './index.js';
-import { comesTo, solutions } from './testing/tries.js';
-
-/** What does not solve it, and what the page says of it. */
-const failures: { readonly [Name in ExerciseName]: readonly (readonly [string, string, ...string[]])[] } = {
-  halfTheClass: [
-    ['open', 'allHave', 'saysHello'],
-    ['open', 'repeats', 'cutHalf', 'saysHello'],
-    ['open', 'allHave', 'cutHalf', 'saysHello', 'repair'],
-  ],
-  adaWins: [
-    ['lost', 'tookVote', 'goOn'],
-    ['lost', 'tookVote', 'stands', 'goOn'],
-    ['lost', 'tookVote', 'slowRival', 'goOn'],
-  ],
-  nobodyWins: [
-    ['open', 'tookVote', 'goOn'],
-    ['open', 'tookVote', 'oneStands', 'otherStands', 'goOn'],
-    ['open', 'tookVote', 'crossed', 'oneStands', 'goOn'],
-  ],
-  lostWord: [
-    ['lost', 'decided', 'crash'],
-    ['lost', 'askedAgain', 'cutOff', 'repair'],
-  ],
-  savePizza: [
-    ['lost', 'newEpoch', 'openAgain'],
-    ['lost', 'newEpoch', 'repair'],
-    ['lost', 'newEpoch', 'cutOne', 'openAgain'],
-    ['lost', 'newEpoch', 'cutOne', 'cutOther', 'repair'],
-  ],
-  rescueRed: [
-    ['lost', 'free', 'asksBlue'],
-    ['lost', 'free', 'openAgain', 'repair', 'asksBlue'],
-    ['open', 'tooFew', 'cutOff', 'asksBlue'],
-    ['open', 'tooFew', 'openAgain', 'cutOff', 'asksBlue'],
-    ['lost', 'free', 'openAgain', 'cutOff', 'asksBlue', 'repair'],
-  ],
-  lastInTurn: [
-    ['open', 'nobodyMisses', 'crashLeader'],
-    ['open', 'twoAreDown', 'crashLeader', 'sayTea', 'crashLeader', 'sayTea'],
-  ],
-  oldNews: [
-    ['open', 'stillTrue', 'reads'],
-    ['open', 'isTrue', 'changes', 'reads'],
-    ['open', 'noAnswer', 'cutOff', 'changes', 'reads'],
-  ],
-  threeHadIt: [
-    ['lost', 'decided', 'openAgain'],
-    ['lost', 'decided', 'crash', 'otherStands'],
-    ['open', 'hasVoted', 'crash', 'openAgain', 'lastStands'],
-  ],
-  twoTruths: [
-    ['open', 'isDown', 'otherLies'],
-    ['open', 'twoLie', 'openAgain', 'leaderLies', 'otherLies'],
-    ['open', 'isBehind', 'openAgain', 'leaderLies', 'twoWords', 'otherLies', 'twoWords'],
-    ['open', 'nobodyLies', 'openAgain', 'twoWords'],
-    ['open', 'oneLies', 'openAgain', 'leaderLies', 'twoWords', 'twoWords'],
-    ['open', 'oneLies', 'openAgain', 'otherLies', 'twoWords', 'twoWords'],
-  ],
-};
+import { Attempt, beginningOf, exerciseNames, exercises } from './index.js';
+import { comesTo, failures, solutions, withoutMoment } from './testing/tries.js';
 
 /** A large school. */
 const students = Array.from({ length: 100 }, (_, i) => `student ${i}`);
@@ -72,11 +14,14 @@ test.each(exerciseNames)('%s: its beginning is the one described, whoever tries 
   expect(unsolved).toEqual([]);
 });
 
-test.each(exerciseNames)('%s: what should fail does, and says why', async (name) => {
+test.each(exerciseNames)('%s: what should fail does, says why, and where', async (name) => {
   for (const [is, because, ...moves] of failures[name]) {
     expect(exercisesEn.all[name]?.because).toHaveProperty(because);
-    for (const student of students.slice(0, 5))
-      expect(await comesTo(name, moves, student), `${moves} of ${student}`).toMatchObject({ is, because });
+    for (const student of students.slice(0, 5)) {
+      const verdict = await comesTo(name, moves, student);
+      expect(verdict, `${moves} of ${student}`).toMatchObject({ is, because });
+      expect(verdict.turn === undefined, `${moves} of ${student}`).toBe(withoutMoment.has(because));
+    }
   }
 });
 

@@ -34,9 +34,13 @@ test('at the beginning the picture has heard that all stands still', async () =>
   expect(lesson.host.quorate.trace().findLast(({ type }) => type === 'pace')).toMatchObject({ paused: true });
 });
 
-test('a try that is lost names the event to go back to', async () => {
-  const { is, turn } = await comesTo('halfTheClass', ['saysHello', 'crash']);
-  expect([is, turn?.event.type]).toEqual(['lost', 'delivery']);
+test.each([
+  ['lost', 'delivery', ['saysHello', 'crash']],
+  ['open', 'delivery', ['saysHello']],
+  ['lost', 'peer', ['crash']],
+])('a try that has failed, and is %s, names the %s to go back to', async (state, type, moves) => {
+  const { is, turn } = await comesTo('halfTheClass', moves);
+  expect([is, turn?.event.type]).toEqual([state, type]);
 });
 
 test('everybody has a class of their own, and always the same', () => {

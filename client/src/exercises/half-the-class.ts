@@ -1,6 +1,6 @@
 import { cutsBetween } from '../story/index.js';
 import type { Exercise } from './exercise.js';
-import { begun, heardBy, isUp } from './in-class.js';
+import { begun, heardBy, isUp, lastCrash, lastDelivery } from './in-class.js';
 
 /** Best-effort broadcast: half of the class hears something that the rest never will. */
 export const halfTheClass: Exercise = {
@@ -46,14 +46,12 @@ export const halfTheClass: Exercise = {
     const isGone = speaker === undefined || !isUp(lesson, speaker);
     if (isGone && have.some((count) => count > 0 && count < all.length))
       return { is: 'solved', because: 'isGone' };
-    if (isGone) {
-      const event = lesson.host.quorate.trace().findLast(({ type }) => type === 'delivery');
-      if (event === undefined) return { is: 'lost', because: 'nobodyHas' };
-      return { is: 'lost', because: 'allHave', turn: { event, nodes: [] } };
-    }
-    return {
-      is: 'open',
-      because: have.some((count) => count < all.length) ? 'repeats' : have.length > 0 ? 'allHave' : null,
-    };
+    const turn = lastDelivery(lesson);
+    if (turn === undefined)
+      return isGone
+        ? { is: 'lost', because: 'nobodyHas', turn: lastCrash(lesson) }
+        : { is: 'open', because: null };
+    if (isGone) return { is: 'lost', because: 'allHave', turn };
+    return { is: 'open', because: have.some((count) => count < all.length) ? 'repeats' : 'allHave', turn };
   },
 };

@@ -3,6 +3,7 @@ import type { StartOptions } from '../api/types.js';
 import type { VirtualClass } from '../solo/virtual-class.js';
 import type { VirtualTab } from '../solo/virtual-tab.js';
 import { cutsBetween } from '../story/index.js';
+import type { Turn } from './exercise.js';
 
 /* What exercises do in their class, and ask it. */
 
@@ -66,6 +67,22 @@ export function heardBy({ host }: VirtualClass): ReadonlyMap<string, ReadonlySet
 /** That a word is decided: what was told of it first. Undefined where it is not, as far as anybody knows. */
 export function decisionOf({ host }: VirtualClass, word: string): TraceEvent | undefined {
   return host.quorate.trace().find((event) => event.type === 'delivery' && event.preview === word);
+}
+
+/** The last event of which this holds, as what has decided a try. */
+export function lastTurn({ host }: VirtualClass, is: (event: TraceEvent) => boolean): Turn | undefined {
+  const event = host.quorate.trace().findLast(is);
+  return event === undefined ? undefined : { event, nodes: [event.node] };
+}
+
+/** When a node was last heard to be down. */
+export function lastCrash(lesson: VirtualClass): Turn | undefined {
+  return lastTurn(lesson, (event) => event.type === 'peer' && !event.up);
+}
+
+/** When a node last delivered a word. */
+export function lastDelivery(lesson: VirtualClass): Turn | undefined {
+  return lastTurn(lesson, ({ type }) => type === 'delivery');
 }
 
 const leading: ReadonlySet<string | null> = new Set(['leader', 'leading', 'primary']);

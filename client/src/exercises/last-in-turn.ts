@@ -1,5 +1,5 @@
 import type { Exercise } from './exercise.js';
-import { begun, decisionOf, isUp, leads, start } from './in-class.js';
+import { begun, decisionOf, isUp, lastCrash, lastDelivery, leads, start } from './in-class.js';
 
 const faulty = 1;
 
@@ -48,9 +48,12 @@ export const lastInTurn: Exercise = {
       if (isLeading && event.sequence > heard) return { is: 'solved', because: 'byTurns' };
       heard = Math.max(heard, event.sequence);
     }
-    const decided = decisionOf(lesson, 'tea');
-    if (down === 0) return { is: 'open', because: decided === undefined ? null : 'otherLed' };
+    if (down === 0)
+      return decisionOf(lesson, 'tea') === undefined
+        ? { is: 'open', because: null }
+        : { is: 'open', because: 'otherLed', turn: lastDelivery(lesson) };
     const isLed = cast.some((tab) => isUp(lesson, tab) && leads(tab));
-    return { is: 'open', because: down > faulty ? 'twoAreDown' : isLed ? 'bearsOne' : 'nobodyMisses' };
+    const because = down > faulty ? 'twoAreDown' : isLed ? 'bearsOne' : 'nobodyMisses';
+    return { is: 'open', because, turn: lastCrash(lesson) };
   },
 };

@@ -1,5 +1,6 @@
-import type { Exercise } from './exercise.js';
-import { begun, cutOff, leaderFirst, start } from './in-class.js';
+import type { TraceEvent } from '@quorate/shared/trace';
+import type { Exercise, Verdict } from './exercise.js';
+import { begun, cutOff, lastTurn, leaderFirst, start } from './in-class.js';
 
 const path = '/lunch';
 const [before, after] = ['pizza', 'bulgogi'];
@@ -45,15 +46,24 @@ export const oldNews: Exercise = {
       play: (_lesson, [leader]) => begun(leader?.quorate.submit({ op: 'get', path }) ?? Promise.resolve()),
     },
   ],
-  judge: (_lesson, [leader, writer]) => {
+  judge: (lesson, [leader, writer]) => {
     const changed = writer?.quorate.history().find(({ type, value }) => type === 'ok' && value === after);
     const reads = leader?.quorate.history().filter(({ f }) => f === 'get') ?? [];
     const asked = reads.findLast(({ type }) => type === 'invoke');
     const told = reads.findLast(({ type }) => type !== 'invoke');
     if (asked === undefined) return { is: 'open', because: null };
-    if (told?.op !== asked.op || told.type !== 'ok') return { is: 'open', because: 'noAnswer' };
-    if (told.value !== before) return { is: 'open', because: 'isTrue' };
+    // A read under a lease is no event: what the leader had come to know before it is.
+    const open = (because: string, type: TraceEvent['type']): Verdict => ({
+      is: 'open',
+      because,
+      turn: lastTurn(
+        lesson,
+        (event) => event.node === leader?.id && event.instance === 'server' && event.type === type,
+      ),
+    });
+    if (told?.op !== asked.op || told.type !== 'ok') return open('noAnswer', 'role');
+    if (told.value !== before) return open('isTrue', 'applied');
     const wasChanged = changed !== undefined && changed.timeMs <= asked.timeMs;
-    return wasChanged ? { is: 'solved', because: 'believed' } : { is: 'open', because: 'stillTrue' };
+    return wasChanged ? { is: 'solved', because: 'believed' } : open('stillTrue', 'delivered');
   },
 };

@@ -1,5 +1,5 @@
 import type { Exercise } from './exercise.js';
-import { apart, begun, cutOff, start } from './in-class.js';
+import { apart, begun, cutOff, lastTurn, start } from './in-class.js';
 
 const pace = 1 / 20;
 /** Who has accepted it sits far away: his promises come so much later than those of others. */
@@ -44,12 +44,14 @@ export const rescueRed: Exercise = {
         ),
     },
   ],
-  judge: ({ host }, cast) => {
-    const events = host.quorate.trace();
+  judge: (lesson, cast) => {
+    const events = lesson.host.quorate.trace();
     const chosen = events.find((event) => event.type === 'note' && event.code === 'chosen');
     if (chosen?.type !== 'note') {
       const isAsking = cast.some(({ quorate }) => quorate.status().role === 'preparing');
-      return { is: 'open', because: isAsking ? 'tooFew' : null };
+      if (!isAsking) return { is: 'open', because: null };
+      const turn = lastTurn(lesson, (event) => event.type === 'note' && event.code === 'promised');
+      return { is: 'open', because: 'tooFew', turn };
     }
     const free = events.findLast(
       (event) =>

@@ -1,7 +1,7 @@
 import type { VirtualClass } from '../solo/virtual-class.js';
 import type { VirtualTab } from '../solo/virtual-tab.js';
 import type { Exercise } from './exercise.js';
-import { begun, decisionOf, isUp, leads, start } from './in-class.js';
+import { begun, decisionOf, isUp, lastDelivery, leads, start } from './in-class.js';
 
 /** PBFT: two who are honest have to end up with different stores. One of four may be down or lie, and that must not be enough. */
 export const twoTruths: Exercise = {
@@ -41,9 +41,15 @@ export const twoTruths: Exercise = {
     const event = one.find((heard, i) => two[i] !== undefined && wordOf(two[i]) !== wordOf(heard));
     if (event !== undefined) return { is: 'solved', because: 'twoLied', turn: { event, nodes: [] } };
     const { liars } = lesson.host.quorate.room();
-    if (liars.length === 1) return { is: 'open', because: 'oneLies' };
-    if (liars.length === 2) return { is: 'open', because: one.length === two.length ? 'twoLie' : 'isBehind' };
-    if (decisionOf(lesson, 'tea') !== undefined) return { is: 'open', because: 'nobodyLies' };
+    const isSaid = decisionOf(lesson, 'tea') !== undefined;
+    // To be told to lie is no event: there is nothing to go back to before something is said.
+    const turn = isSaid ? lastDelivery(lesson) : undefined;
+    if (liars.length === 1) return { is: 'open', because: 'oneLies', turn };
+    if (liars.length === 2)
+      return one.length === two.length
+        ? { is: 'open', because: 'twoLie' }
+        : { is: 'open', because: 'isBehind', turn: lastDelivery(lesson) };
+    if (isSaid) return { is: 'open', because: 'nobodyLies', turn };
     return { is: 'open', because: other !== undefined && isUp(lesson, other) ? null : 'isDown' };
   },
 };

@@ -89,7 +89,7 @@ export const exercisesEn = {
         repair: () => 'Repair the links',
       },
       because: {
-        allHave: () => 'Everybody has it.',
+        allHave: ([who]) => `Everybody has it: ${who} was up, and could reach them all.`,
         repeats: ([who]) => `Some lack it. But ${who} is still there, and tells them as soon as it can.`,
         nobodyHas: ([who]) => `${who} has crashed, and had told nobody.`,
         isGone: ([who]) => `Only ${who} could have told the others. That is all that “best effort” promises.`,
@@ -175,7 +175,7 @@ export const exercisesEn = {
         repair: () => 'Repair the links',
       },
       because: {
-        tooFew: () => 'Nobody has three promises of five yet.',
+        tooFew: () => 'Nobody has three promises of five yet: too many are down or cut off.',
         free: ([holder], [who]) => `${who} had three promises without ${holder}’s, and was free to choose.`,
         bound: ([holder], [who]) =>
           `${who} needed ${holder}’s promise, and heard of “red” with it. Then nothing else may be proposed.`,

@@ -78,7 +78,8 @@ export const exercisesKo: typeof exercisesEn = {
         repair: () => '연결 고치기',
       },
       because: {
-        allHave: () => '모두 들었습니다.',
+        allHave: ([who = '']) =>
+          `모두 들었습니다. ${josa(who, '이/가')} 살아 있었고, 모두에게 닿을 수 있었습니다.`,
         repeats: ([who = '']) =>
           `못 들은 사람이 있습니다. 하지만 ${josa(who, '이/가')} 살아 있어서, 연결되는 대로 다시 말합니다.`,
         nobodyHas: ([who = '']) => `${josa(who, '은/는')} 아무에게도 말하지 못하고 꺼졌습니다.`,
@@ -169,7 +170,7 @@ export const exercisesKo: typeof exercisesEn = {
         repair: () => '연결 고치기',
       },
       because: {
-        tooFew: () => '아직 아무도 다섯 중 세 약속을 받지 못했습니다.',
+        tooFew: () => '아직 아무도 다섯 중 세 약속을 받지 못했습니다. 꺼졌거나 끊긴 노드가 너무 많습니다.',
         free: ([holder = ''], [who = '']) =>
           `${josa(who, '은/는')} ${holder}의 약속 없이 셋을 채워서, 원하는 것을 고를 수 있었습니다.`,
         bound: ([holder = ''], [who = '']) =>

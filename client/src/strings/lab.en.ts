@@ -23,7 +23,7 @@ export const panelsEn = {
 export const deliveriesEn = {
   title: 'Delivered, in each node’s order',
   note: 'side by side',
-  empty: 'Nothing delivered yet. Say something below.',
+  empty: 'Nothing delivered yet.',
   verdict: (moved: number, missing: number) => {
     if (moved === 0 && missing === 0) return 'the same everywhere';
     const order = moved === 0 ? '' : moved === 1 ? '1 in another order' : `${moved} in another order`;

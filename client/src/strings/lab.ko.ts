@@ -32,7 +32,7 @@ export const panelsKo: typeof panelsEn = {
 export const deliveriesKo: typeof deliveriesEn = {
   title: '노드마다 전달된 순서',
   note: '나란히',
-  empty: '아직 전달된 것이 없습니다. 아래에 한마디 적어 보세요.',
+  empty: '아직 전달된 것이 없습니다.',
   verdict: (moved, missing) => {
     if (moved === 0 && missing === 0) return '모두 같습니다';
     const order = moved === 0 ? '' : `순서가 다른 것 ${moved}개`;

@@ -23,6 +23,72 @@ export const solutions: { readonly [Name in ExerciseName]: readonly string[] } =
   twoTruths: ['openAgain', 'leaderLies', 'otherLies', 'twoWords'],
 };
 
+/** What does not solve it, and what the page says of it. */
+export const failures: {
+  readonly [Name in ExerciseName]: readonly (readonly [string, string, ...string[]])[];
+} = {
+  halfTheClass: [
+    ['open', 'allHave', 'saysHello'],
+    ['lost', 'nobodyHas', 'crash'],
+    ['open', 'repeats', 'cutHalf', 'saysHello'],
+    ['open', 'allHave', 'cutHalf', 'saysHello', 'repair'],
+  ],
+  adaWins: [
+    ['lost', 'tookVote', 'goOn'],
+    ['lost', 'tookVote', 'stands', 'goOn'],
+    ['lost', 'tookVote', 'slowRival', 'goOn'],
+  ],
+  nobodyWins: [
+    ['open', 'tookVote', 'goOn'],
+    ['open', 'tookVote', 'oneStands', 'otherStands', 'goOn'],
+    ['open', 'tookVote', 'crossed', 'oneStands', 'goOn'],
+  ],
+  lostWord: [
+    ['lost', 'decided', 'crash'],
+    ['lost', 'askedAgain', 'cutOff', 'repair'],
+  ],
+  savePizza: [
+    ['lost', 'newEpoch', 'openAgain'],
+    ['lost', 'newEpoch', 'repair'],
+    ['lost', 'newEpoch', 'cutOne', 'openAgain'],
+    ['lost', 'newEpoch', 'cutOne', 'cutOther', 'repair'],
+  ],
+  rescueRed: [
+    ['lost', 'free', 'asksBlue'],
+    ['lost', 'free', 'openAgain', 'repair', 'asksBlue'],
+    ['open', 'tooFew', 'cutOff', 'asksBlue'],
+    ['open', 'tooFew', 'openAgain', 'cutOff', 'asksBlue'],
+    ['lost', 'free', 'openAgain', 'cutOff', 'asksBlue', 'repair'],
+  ],
+  lastInTurn: [
+    ['open', 'nobodyMisses', 'crashLeader'],
+    ['open', 'bearsOne', 'crashLeader', 'sayTea'],
+    ['open', 'otherLed', 'sayTea'],
+    ['open', 'twoAreDown', 'crashLeader', 'sayTea', 'crashLeader', 'sayTea'],
+  ],
+  oldNews: [
+    ['open', 'stillTrue', 'reads'],
+    ['open', 'isTrue', 'changes', 'reads'],
+    ['open', 'noAnswer', 'cutOff', 'changes', 'reads'],
+  ],
+  threeHadIt: [
+    ['lost', 'decided', 'openAgain'],
+    ['lost', 'decided', 'crash', 'otherStands'],
+    ['open', 'hasVoted', 'crash', 'openAgain', 'lastStands'],
+  ],
+  twoTruths: [
+    ['open', 'isDown', 'otherLies'],
+    ['open', 'twoLie', 'openAgain', 'leaderLies', 'otherLies'],
+    ['open', 'isBehind', 'openAgain', 'leaderLies', 'twoWords', 'otherLies', 'twoWords'],
+    ['open', 'nobodyLies', 'openAgain', 'twoWords'],
+    ['open', 'oneLies', 'openAgain', 'leaderLies', 'twoWords', 'twoWords'],
+    ['open', 'oneLies', 'openAgain', 'otherLies', 'twoWords', 'twoWords'],
+  ],
+};
+
+/** These tell how things stand: nothing has happened that could be shown once more. */
+export const withoutMoment: ReadonlySet<string> = new Set(['isDown', 'twoLie']);
+
 /** What somebody's class comes to by these moves. */
 export async function comesTo(
   name: ExerciseName,
