@@ -211,7 +211,7 @@ test('homework is set in class, failed and solved at home by its buttons, and re
   const leader = String(await led.jsonValue());
   const sayThere = (word: string) =>
     page.evaluate(
-      ([node = '', value]) => window.quorate.submitAt(node, { op: 'put', path: '/word', value }),
+      ([node = '', value = '']) => window.quorate.submitAt(node, { op: 'put', path: '/word', value }),
       [leader, word],
     );
   await sayThere('soup');
