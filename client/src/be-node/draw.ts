@@ -1,4 +1,4 @@
-import { nextInt, type RandomState } from '@quorate/shared/core';
+import { type RandomState, shuffled } from '@quorate/shared/core';
 
 /** Of each answer so many, at most. */
 const stopsOfEach = 4;
@@ -6,11 +6,6 @@ const stopsOfEach = 4;
 const words = 'tea rice soup pizza cake bread tofu corn jam milk plums beans pasta eggs honey salad'.split(
   ' ',
 );
-
-export function shuffled<Item>(random: RandomState, items: readonly Item[]): readonly Item[] {
-  const left = [...items];
-  return items.flatMap(() => left.splice(nextInt(random, 0, left.length - 1), 1));
-}
 
 /** Some scenes of each kind, in an order of their own, by their names. Those of `always` take places of the accepted. */
 export function drawScenes<Scene extends string>(

@@ -29,6 +29,8 @@ const addressEveryMs = 400;
 /** While nothing but time passes, fewer do. */
 const addressOldMs = 2_000;
 const homeworkEveryMs = 500;
+/** Nodes that were taken home have told how they are by then: else the first picture would be empty. */
+const toldWithinMs = 500;
 
 /** A class of one's own to play with, and all ways that it has gone, on a page. The address holds the one that is shown, and its moment; a reload finds the others, too. */
 export class FreePlay {
@@ -88,6 +90,8 @@ export class FreePlay {
   /** Comes to where a course has ended, and has time pass from then on. `ways`: what the page had kept beside its address. */
   async enter({ course, past }: Shown, ways: unknown = null): Promise<void> {
     await this.#branches.enter(course, readWays(ways));
+    const { play } = this.#branches;
+    if (play?.quorate.status().paused === true) await play.pass(toldWithinMs);
     this.#shown();
     if (past !== null && this.#app !== null) lookAt(this.#app, past);
     const { scheduler } = browserPage;

@@ -41,7 +41,6 @@ export async function saveHome(
     file,
     fileName: `quorate-${homework === null ? name : 'homework'}.html`,
     link,
-    nameOf: animalOf,
     away: taken.nodes.filter(({ was }) => was === 'closed').map((node) => node.name),
   };
 }

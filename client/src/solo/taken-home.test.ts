@@ -147,7 +147,6 @@ test('messages that were under way are seen at home, and one can be lost; so is 
   const { quorate } = lesson.host;
   lesson.host.room.trace.look('run');
   await lesson.answer(quorate.start({ protocol: 'raft' }));
-  await lesson.answer(quorate.pace.set(1 / 20));
   const viewOf = ({ host }: VirtualClass, untilMs = Number.POSITIVE_INFINITY) => {
     const events = host.quorate.trace().filter(({ wallMs }) => wallMs <= untilMs);
     const { run } = host.quorate.status();
@@ -156,8 +155,9 @@ test('messages that were under way are seen at home, and one can be lost; so is 
   const waiting = (of: VirtualClass) =>
     [...viewOf(of).flights.values()].filter(({ end }) => end === 'waiting');
   lesson.until(() => viewOf(lesson).story.moments.some(({ kind }) => kind === 'leads'));
+  await lesson.answer(quorate.pace.set(1 / 20));
   lesson.advance(2_000);
-  const ledMs = lesson.host.room.page.wallMs();
+  const ledMs = viewOf(lesson).story.moments.find(({ kind }) => kind === 'leads')?.seenMs ?? expect.fail();
   lesson.until(() => waiting(lesson).length > 0);
   const home = classFromHome(await takenFrom(lesson, 0), 2);
   home.host.room.trace.look('run');

@@ -3,6 +3,7 @@ export const branchesEn = {
   title: 'Ways it has gone',
   goOn: 'Go on from here',
   goOnTitle: 'Another way begins at this moment. This one stays as it is.',
+  wasInClass: 'That was in class. It can go on from where it was taken home, and from any moment since.',
   undo: 'Take back',
   without: 'Without…',
   withoutTitle: 'The same once more, but for one thing that you did',

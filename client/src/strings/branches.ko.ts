@@ -5,6 +5,7 @@ export const branchesKo: typeof branchesEn = {
   title: '지금까지의 갈래',
   goOn: '여기서부터 계속',
   goOnTitle: '이 순간에서 새 갈래가 시작됩니다. 지금 갈래는 그대로 남습니다.',
+  wasInClass: '수업 때의 일이에요. 집에 가져온 순간이나 그 뒤부터 이어 갈 수 있어요.',
   undo: '되돌리기',
   without: '이것 없이…',
   withoutTitle: '내가 한 일 하나만 빼고 똑같이 다시',

@@ -135,8 +135,6 @@ export type SavedHome = {
   readonly fileName: string;
   /** An address where it is open for everybody; null where the server was told of none. */
   readonly link: string | null;
-  /** The names of all others there. */
-  nameOf(node: string): string;
   /** Those who are not there: their tabs were closed, or asleep. */
   readonly away: readonly string[];
 };

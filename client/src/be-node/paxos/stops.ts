@@ -1,7 +1,7 @@
 import type { PaxosState, Value } from '@quorate/shared/consensus/paxos';
-import { assert, seedRandom } from '@quorate/shared/core';
+import { assert, seedRandom, shuffled } from '@quorate/shared/core';
 import { readPayload } from '@quorate/shared/wire';
-import { drawScenes, drawWords, shuffled } from '../draw.js';
+import { drawScenes, drawWords } from '../draw.js';
 import { PaxosCluster, type Proposed } from './paxos-cluster.js';
 import { accepted, highestWord, refused, ruleOf, scenes } from './scenes.js';
 

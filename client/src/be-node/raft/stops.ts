@@ -1,8 +1,8 @@
 import type { RaftMessage, RaftState } from '@quorate/shared/consensus/raft';
-import { assert, type NodeId, seedRandom } from '@quorate/shared/core';
+import { assert, type NodeId, seedRandom, shuffled } from '@quorate/shared/core';
 import { wordsOf } from '@quorate/shared/store';
 import type { Arrival } from '../cluster.js';
-import { drawScenes, drawWords, shuffled } from '../draw.js';
+import { drawScenes, drawWords } from '../draw.js';
 import { RaftCluster } from './raft-cluster.js';
 import { accepted, refused, ruleOf, scenes } from './scenes.js';
 

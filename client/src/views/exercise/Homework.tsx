@@ -4,7 +4,7 @@ import type { HomeworkDesk } from '../app.js';
 import { labAt } from '../model/clock.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
-import { useScreen } from '../screen.js';
+import { type Screen, useScreen } from '../screen.js';
 import { Answers } from './Answers.js';
 import { HandIn } from './HandIn.js';
 import { Hint } from './Hint.js';
@@ -23,7 +23,7 @@ export function Homework() {
         <p>
           {text.homework}:{' '}
           <strong>
-            <Sentence text={goalText(desk.goal, (id) => screen.nameOf(id))} />
+            <Sentence text={goalText(desk.goal, screen)} />
           </strong>
         </p>
         {desk.note !== '' && <p class="homework-note">{desk.note}</p>}
@@ -122,7 +122,9 @@ function useDesk(): HomeworkDesk | null {
   return lab?.exercise === null ? lab.homework : null;
 }
 
-export function goalText(goal: Goal, nameOf: (node: string) => string): string {
+export function goalText(goal: Goal, screen: Screen): string {
   const text = runStrings.value.home.goals;
-  return goal.kind === 'leads' ? text.leads(isolated(nameOf(goal.node))) : text[goal.kind](quoted(goal.word));
+  return goal.kind === 'leads'
+    ? text.leads(isolated(screen.nameOf(goal.node)))
+    : text[goal.kind](quoted(goal.word));
 }

@@ -201,6 +201,9 @@ class Draft {
           timers: onView(event.timers, event.atMs, atMs),
         });
         return;
+      case 'role':
+        if (event.instance === serverInstance) this.#takeRole(event, atMs);
+        return;
       case 'snapshot':
         if (event.phase === 'installed' && event.instance === serverInstance) this.#passBatches(event.node);
         return;
@@ -220,6 +223,15 @@ class Draft {
         return;
       default:
     }
+  }
+
+  /** At real time its state comes a moment later: who goes back to "Ada leads" must see her lead. */
+  #takeRole(event: TraceEvent & { readonly type: 'role' }, atMs: number): void {
+    const node = this.#node(event.node);
+    if (node?.life !== event.life || node.observation === null) return;
+    const { role, reign, leader } = event;
+    const observation = { ...node.observation, role, reign, leader };
+    this.#change(event, () => ({ ...node, observation, reigns: withSpan(node.reigns, atMs, reign) }));
   }
 
   /** The news of a sequence number in this event, since the one before. */

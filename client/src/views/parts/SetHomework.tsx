@@ -9,14 +9,8 @@ import { Button } from './Button.js';
 
 const noteLengthMax = 400;
 
-type Props = {
-  /** Names at home. */
-  readonly nameOf: (node: string) => string;
-  readonly set: (homework: Homework) => void;
-};
-
 /** For teachers: what everybody is to bring about from this moment on. */
-export function SetHomework({ nameOf, set }: Props) {
+export function SetHomework({ set }: { readonly set: (homework: Homework) => void }) {
   const screen = useScreen();
   const text = runStrings.value.home;
   const [chosen, choose] = useState(0);
@@ -43,7 +37,7 @@ export function SetHomework({ nameOf, set }: Props) {
           >
             {goals.map((each, i) => (
               <option key={i} value={i}>
-                {pieces(goalText(each, nameOf))
+                {pieces(goalText(each, screen))
                   .map((piece) => piece.text)
                   .join('')}
               </option>

@@ -70,7 +70,8 @@ function OpenButton() {
 
 /** What such a page is, and once all nodes have told what they hold, the page. */
 export function TakeHome() {
-  const { app, mayManage } = useScreen();
+  const screen = useScreen();
+  const { app, mayManage } = screen;
   const text = runStrings.value.home;
   const [saved, setSaved] = useState<SavedHome | null>(null);
   const [why, setWhy] = useState<string | null>(null);
@@ -133,7 +134,7 @@ export function TakeHome() {
             </p>
           ) : (
             <p>
-              {text.homework}: <Sentence text={goalText(homework.goal, saved.nameOf)} />
+              {text.homework}: <Sentence text={goalText(homework.goal, screen)} />
             </p>
           )}
           {saved.away.length > 0 && <p class="why">{text.away(saved.away.join(', '))}</p>}
@@ -148,7 +149,7 @@ export function TakeHome() {
             )}
             {saved.link !== null && <CopyLink link={saved.link} />}
           </div>
-          {mayManage && still === null && <SetHomework nameOf={saved.nameOf} set={setHomework} />}
+          {mayManage && still === null && <SetHomework set={setHomework} />}
         </>
       )}
     </div>
