@@ -16,6 +16,7 @@ const livesOfPage = 1_000_000;
 /** Public keys remembered. A room's roster has fewer tabs, and voters and linked tabs are fewer still. */
 export const publicKeysMax = 1_024;
 const busy = { ok: false, error: 'busy' } as const;
+const stopped = { ok: false, error: 'stopped' } as const;
 
 /** The worker that a lab runs in. */
 export type WorkerPort = {
@@ -92,6 +93,7 @@ export class Lab {
   readonly watches = new Watches();
   #pace = { pace: 1, paused: false };
   #isRead = false;
+  #isStillForGood = false;
   #administrators: readonly NodeId[] | null = [];
   #pausesAt: { readonly run: RunId; readonly milestone: Milestone | null } | null = null;
   /** How this node lies, by run; each new worker is told. */
@@ -178,6 +180,15 @@ export class Lab {
     this.#still = still;
     if (this.#worker === null) this.#readDisk();
     else this.#post({ type: 'still', still });
+  }
+
+  /** What stands still never goes on here: whoever waits for an answer, or asks later, is told so. */
+  giveUpRequests(): void {
+    this.#isStillForGood = true;
+    const waiting = [...this.#pending.values()];
+    this.#pending.clear();
+    for (const answer of waiting) answer(stopped);
+    this.watches.loseAll();
   }
 
   /** A crashed node holds what is on its disk. */
@@ -319,7 +330,8 @@ export class Lab {
 
   /** The name under which an answer will come; null where `done` has been told that none will. */
   #expect(done: (outcome: LabOutcome) => void): number | null {
-    const refusal = this.#worker === null ? 'crashed' : this.#pending.size >= requestsMax ? busy : null;
+    const unable = this.#isStillForGood ? stopped : this.#pending.size >= requestsMax ? busy : null;
+    const refusal = this.#worker === null ? 'crashed' : unable;
     if (refusal !== null) {
       done(refusal);
       return null;

@@ -40,6 +40,22 @@ describe('a class in virtual time', () => {
     lesson.until(() => late.over === 'ended');
   });
 
+  test('refuses what waits when the room ends, and what is asked afterwards', async () => {
+    const lesson = virtualClass(3, 1);
+    const { quorate } = lesson.host;
+    await lesson.answer(quorate.start({ protocol: 'raft' }));
+    await lesson.answer(quorate.pause());
+    const say = () =>
+      lesson
+        .tab(1)
+        .quorate.broadcast('tea')
+        .catch((error: unknown) => error);
+    const waiting = say();
+    await lesson.answer(quorate.endRoom());
+    expect(await lesson.answer(waiting)).toMatchObject({ code: 'stopped' });
+    expect(await lesson.answer(say())).toMatchObject({ code: 'stopped' });
+  });
+
   test('tells a tab that it was removed, though that happened while its links came up again', async () => {
     for (let waitMs = 1; waitMs <= 20; waitMs += 1) {
       const lesson = virtualClass(5, waitMs, { fullMeshMax: 3 });

@@ -25,4 +25,5 @@ export function followDocument(lab: Lab, document: RoomDocument, self: NodeId): 
     salvage: run.salvaged?.node === self ? run.salvaged.run : null,
   });
   lab.standStill(run.paused ? { run: run.id, pause: run.pauses } : null);
+  if (document.ended) lab.giveUpRequests();
 }
