@@ -5,7 +5,10 @@ const full = process.env['QUORATE_FULL'] === '1';
 /** Those of the client that replace nothing global, and whose results don't depend on which have run before. */
 const inVirtualTime = [
   'client/src/{be-node,course,exercises,recordings,story}/**/*.test.ts',
-  'client/src/{solo,views/model}/*.test.ts',
+  'client/src/{solo,views/model,mesh,node}/*.test.ts',
+  'client/src/{api,framing,mesh/paths,mesh/relay,node/worker}/**/*.test.ts',
+  'client/src/room/{api,document,lab,news,orders,tools}/*.test.ts',
+  'client/src/room/{tabs,trace}/!(unproven|evidence-log).test.ts',
 ];
 
 export default defineConfig({

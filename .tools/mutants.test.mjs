@@ -15,13 +15,9 @@ function mutants(...args) {
 }
 
 describe('npm run mutants', () => {
-  it('finds broken rules of elections, replication, commitment and the host, each by its own rule', () => {
-    const names = [
-      'vote-twice',
-      'ack-before-durable',
-      'commit-old-term-by-count',
-      'host-sends-without-waiting',
-    ];
+  it('finds broken rules of a protocol and of the host, each by its own rule', () => {
+    // mutants.full.test.mjs has all of them.
+    const names = ['ack-before-durable', 'host-sends-without-waiting'];
     const { status, stdout } = mutants('--json', '--only', names.join(','));
     const findings = stdout
       .trim()

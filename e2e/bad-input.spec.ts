@@ -55,7 +55,7 @@ test.describe('a page that is in no room', () => {
     }
   });
 
-  test('can’t enter a full room', async ({ page }) => {
+  test('can’t enter a full room @full', async ({ page }) => {
     const membersMax = 3;
     const server = await startServer(0, '--members', String(membersMax));
     const members: Socket[] = [];

@@ -1,5 +1,5 @@
 import { expect, type JSHandle, type Page, test } from '@playwright/test';
-import { openCase } from './support/cases.js';
+import { openCase, type Seat } from './support/cases.js';
 import { soloClass } from './support/solo.js';
 
 const open = soloClass();
@@ -81,10 +81,10 @@ async function lookAround(page: Page): Promise<void> {
   await drawn(page);
 }
 
-/** Where a hidden word still stands in a case, on anybody's screen. */
-async function leaksIn(page: Page, name: string): Promise<readonly string[]> {
+/** Where a hidden word still stands in a case, on the screens of these seats. */
+async function leaksIn(page: Page, name: string, seats: readonly Seat[]): Promise<readonly string[]> {
   const leaks: string[] = [];
-  for (const seat of ['host', 'voter', 'client'] as const) {
+  for (const seat of seats) {
     await openCase(open, page, name, seat);
     if (seat === 'host') await page.setViewportSize({ width: 1440, height: 900 });
     await hideAll(page);
@@ -133,14 +133,15 @@ test('only what somebody wrote can be hidden: neither what the app says nor the 
   await expect(heading.getByRole('button')).toHaveCount(0);
 });
 
-test('what is hidden where two lead stands on no screen', async ({ page }) => {
-  expect(await leaksIn(page, 'two-lead')).toEqual([]);
+test('what is hidden where two lead stands on no screen of the host', async ({ page }) => {
+  expect(await leaksIn(page, 'two-lead', ['host'])).toEqual([]);
 });
 
 test('what is hidden stands on no screen of any case @full', async ({ page }) => {
   test.setTimeout(0);
   await open(page, 'page=front');
   const leaks: string[] = [];
-  for (const name of await page.evaluate(() => window.soloCases)) leaks.push(...(await leaksIn(page, name)));
+  for (const name of await page.evaluate(() => window.soloCases))
+    leaks.push(...(await leaksIn(page, name, ['host', 'voter', 'client'])));
   expect(leaks).toEqual([]);
 });

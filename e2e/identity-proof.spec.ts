@@ -5,7 +5,7 @@ import { lieTo } from './support/lying-server.js';
 import { Middle } from './support/middle.js';
 import { entered, host, meshed, openRoom, openTab, type Tab } from './support/tabs.js';
 
-test('a server that puts itself between two tabs is found and named, and a third tab brings them together', async ({
+test('a server that puts itself between two tabs is found and named, and a third tab brings them together @full', async ({
   context,
   server,
 }) => {

@@ -134,7 +134,7 @@ for (const origin of origins) {
       expect(await meOf(page)).toMatchObject({ nodeId: back.nodeId, origin: 'returning' });
     });
 
-    test(`who opens a room is, by the link it gets, the node that opened it${slow}`, async ({ profile }) => {
+    test(`who opens a room is, by the link it gets, the node that opened it @full`, async ({ profile }) => {
       const context = await profile.context();
       const page = await context.newPage();
       await page.goto(origin === 'plain http' ? server.plainUrl : server.url);

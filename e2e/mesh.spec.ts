@@ -144,7 +144,9 @@ test('a reloaded tab has crashed, and is linked again as soon as it asks', async
   ]);
 });
 
-test('a tab that does not run is silent, not gone, and is back when it runs again', async ({ context }) => {
+test('a tab that does not run is silent, not gone, and is back when it runs again @full', async ({
+  context,
+}) => {
   const [a, b] = await openPair(context);
   const debug = await context.newCDPSession(b.page);
   await debug.send('Debugger.enable');

@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './support/live.js';
-import { openRoom, openTab } from './support/tabs.js';
+import { nth, openRoom, openTab } from './support/tabs.js';
 
 /** Two people and the host, and in the full run a class of ten. */
 const names =
@@ -13,6 +13,12 @@ const phone = { width: 390, height: 844 };
 const somebodyLeads = async (page: Page): Promise<void> =>
   expect(headingOf(page)).toHaveText(/^(?!Nobody).* leads\.$/, { timeout: 60_000 });
 const headingOf = (page: Page) => page.getByRole('heading', { level: 1 });
+
+/** A page that others cover draws once a second, and a click waits for two frames. */
+async function press(page: Page, name: string | RegExp, exact = false): Promise<void> {
+  await page.bringToFront();
+  await page.getByRole('button', { name, exact }).click();
+}
 
 /** The moment after a leader's crash: somebody may ask for votes already. */
 const crashed = / and nobody leads\.$| for votes\.$/;
@@ -29,37 +35,34 @@ test('the leader crashes, all stands still, the class says who leads next, and i
   const wall = await openTab(context, `${server.url}/?room=${code}&watch=1`);
 
   // For who is early: it tries every phone, and the last row.
-  await host.page.getByRole('button', { name: 'Ask something…' }).click();
-  await host.page.getByRole('button', { name: 'Which word is on the wall?' }).click();
+  await press(host.page, 'Ask something…');
+  await press(host.page, 'Which word is on the wall?');
   const word = await wall.page.locator('.on-the-wall').innerText();
-  for (const each of class_) await each.page.getByRole('button', { name: word }).click();
+  for (const each of class_) await press(each.page, word);
   await expect(wall.page.getByText(`${class_.length} / ${class_.length}`)).toBeVisible();
-  await host.page.getByRole('button', { name: 'Close', exact: true }).click();
-  await host.page.getByRole('button', { name: 'Done' }).click();
+  await press(host.page, 'Close', true);
+  await press(host.page, 'Done');
 
   const { page } = host;
-  await page.getByRole('button', { name: 'Start Raft' }).click();
+  await press(page, 'Start Raft');
   await somebodyLeads(page);
   const led = (await headingOf(page).innerText()).replace(/ leads\.$/, '');
 
-  await page.getByRole('button', { name: 'Crash the leader' }).click();
+  await press(page, 'Crash the leader');
   await expect(headingOf(page)).toHaveText(`${led} has crashed, and nobody leads.`);
-  await page.getByRole('button', { name: 'Ask the class: Who leads next?' }).click();
+  await press(page, 'Ask the class: Who leads next?');
 
   await expect(headingOf(wall.page)).toHaveText('Who leads next?');
   for (const each of class_) {
     await expect(headingOf(each.page)).toHaveText('Who leads next?');
-    await each.page.getByRole('button', { name: /^A/ }).click();
+    await press(each.page, /^A/);
   }
   await expect(wall.page.getByText(`${class_.length} / ${class_.length}`)).toBeVisible();
-  await page.getByRole('button', { name: 'Let them talk' }).click();
-  const [first] = class_;
-  await first?.page.getByRole('button', { name: /^B/ }).click();
-  await expect(first?.page.getByRole('button', { name: /^B/ }) ?? page.locator('main')).toHaveAttribute(
-    'aria-pressed',
-    'true',
-  );
-  await page.getByRole('button', { name: 'Go on, and see' }).click();
+  await press(page, 'Let them talk');
+  const { page: first } = nth(class_, 0);
+  await press(first, /^B/);
+  await expect(first.getByRole('button', { name: /^B/ })).toHaveAttribute('aria-pressed', 'true');
+  await press(page, 'Go on, and see');
 
   // Where two are left, both may ask in the same term, again and again: in slow motion that takes its time.
   await expect(headingOf(wall.page)).toHaveText(new RegExp(`^Who leads next\\? (?!${led}).+\\.$`), {
@@ -69,31 +72,31 @@ test('the leader crashes, all stands still, the class says who leads next, and i
   for (const each of class_) await expect(each.page.getByRole('definition').first()).toHaveText(next);
 
   // The wall shows it again with the host.
-  await page.getByRole('button', { name: 'Done' }).click();
-  await page.getByRole('button', { name: 'Replay slowly' }).click();
+  await press(page, 'Done');
+  await press(page, 'Replay slowly');
   // After a long election its end alone is shown.
   await expect(headingOf(wall.page)).toHaveText(crashed);
   for (const each of class_)
     await expect(each.page.getByText('The wall shows what was before.')).toBeVisible();
-  await page.getByRole('button', { name: 'Back to now', exact: true }).click();
+  await press(page, 'Back to now', true);
   await somebodyLeads(wall.page);
 
   // And with a phone that is the remote.
-  const remote = first?.page ?? page;
-  await page.getByRole('button', { name: 'Room', exact: true }).click();
-  await page.getByRole('button', { name: `More for ${names[1]}` }).click();
-  await page.getByRole('button', { name: 'Make co-host' }).click();
-  await page.getByRole('button', { name: 'Stage', exact: true }).click();
-  await remote.getByRole('button', { name: 'Stage', exact: true }).click();
+  const remote = first;
+  await press(page, 'Room', true);
+  await press(page, `More for ${names[1]}`);
+  await press(page, 'Make co-host');
+  await press(page, 'Stage', true);
+  await press(remote, 'Stage', true);
   // It hears a moment later that it may.
   await expect(async () => {
-    await remote.getByRole('button', { name: `${led} crashed`, exact: true }).click();
+    await press(remote, `${led} crashed`, true);
     await expect(headingOf(wall.page)).toHaveText(crashed, { timeout: 1_000 });
   }).toPass();
   // A wall that is opened only now shows the same.
   await wall.page.reload();
   await expect(headingOf(wall.page)).toHaveText(crashed);
-  await remote.getByRole('button', { name: 'Back to now', exact: true }).click();
+  await press(remote, 'Back to now', true);
   await somebodyLeads(wall.page);
 
   // For who comes late the host shows the code in large.
@@ -104,11 +107,11 @@ test('the leader crashes, all stands still, the class says who leads next, and i
 
   // Who comes only now can go back to the crash.
   const late = await openTab(context, `${server.url}/?room=${code}&name=late`);
-  await late.page.getByRole('button', { name: 'Stage', exact: true }).click();
+  await press(late.page, 'Stage', true);
   await somebodyLeads(late.page);
   // What was told before it came, it is told now, node by node.
   await expect(async () => {
-    await late.page.getByRole('button', { name: `${led} crashed`, exact: true }).click();
+    await press(late.page, `${led} crashed`, true);
     await expect(headingOf(late.page)).toHaveText(crashed, { timeout: 500 });
   }).toPass();
 });

@@ -106,7 +106,7 @@ test('the signaling server may stop: commits go on, and once it is back a new ta
   }
 });
 
-test('one tab alone elects itself and commits', async ({ context, server }) => {
+test('one tab alone elects itself and commits @full', async ({ context, server }) => {
   const tabs = await openRoom(context, server.url, ['ada']);
   const leader = await startRaft(tabs);
   expect(await leader.submit({ op: 'put', path: '/alone', value: 1 })).toMatchObject({ ok: true });

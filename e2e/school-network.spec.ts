@@ -5,7 +5,7 @@ import { meshed, openTab } from './support/tabs.js';
 
 // Only root can make a network of its own.
 if (canMakeNamespaces()) {
-  test('tabs of two machines find each other where the network filters multicast', async ({
+  test('tabs of two machines find each other where the network filters multicast @full', async ({
     server,
     launchOptions,
   }) => {

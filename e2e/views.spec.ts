@@ -30,7 +30,7 @@ test('the Stage shows the leader, tells a crash, and calm ends it', async ({ pag
   await expect(table.getByRole('row', { name: /^Ada .*follower/ })).toBeAttached();
 });
 
-test('an overlay shows its links, whom the chosen node knows in reserve, and how a broadcast went', async ({
+test('an overlay shows its links, whom the chosen node knows in reserve, and how a broadcast went @full', async ({
   page,
 }) => {
   await open(page, 'protocol=gossip&tabs=9');
@@ -156,7 +156,7 @@ function pauses(page: Page): Promise<number> {
   });
 }
 
-test('a key that is held acts once, but for the arrows', async ({ page }) => {
+test('a key that is held acts once, but for the arrows @full', async ({ page }) => {
   await open(page, 'slow=5');
   const hold = async (key: string): Promise<void> => {
     for (let i = 0; i < 4; i += 1) await page.keyboard.down(key);
@@ -208,7 +208,7 @@ test('who is not the host sees why buttons are off, and may crash their own node
   await expect(page.getByRole('heading', { name: 'You are a follower' })).toBeVisible();
 });
 
-test('the command box and the buttons stand still while messages come and go', async ({ page }) => {
+test('the command box and the buttons stand still while messages come and go @full', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, 'slow=5');
   await page.keyboard.press('c');
@@ -295,7 +295,7 @@ test('who loses the chalk is told which number is gone @full', async ({ page }) 
   await expect(page.getByText(`This tab was away. Number ${number} is not yours any more.`)).toBeVisible();
 });
 
-test('Repair all names the tabs that are closed, which it can’t bring back', async ({ page }) => {
+test('Repair all names the tabs that are closed, which it can’t bring back @full', async ({ page }) => {
   await open(page, 'slow=5&closed=2');
   const calm = page.getByRole('button', { name: 'Repair all' });
   await expect(calm).toHaveAttribute('title', /Gone: Tomás, Lea/);
@@ -375,11 +375,11 @@ test('how each liar lies can be read whole beside its disc, in both languages @f
   }
 });
 
-for (const [width, height] of [
-  [390, 844],
-  [1440, 900],
+for (const [width, height, tag] of [
+  [390, 844, ''],
+  [1440, 900, ' @full'],
 ] as const) {
-  test(`the ways to lie come into view when they open at ${width} by ${height}`, async ({ page }) => {
+  test(`the ways to lie come into view when they open at ${width} by ${height}${tag}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await open(page, 'slow=5#mine');
     // With its first entry the log above grows.
@@ -389,7 +389,7 @@ for (const [width, height] of [
   });
 }
 
-test('a panel at the edge moves nothing, is remembered, and closes by its button, by Escape and by its own', async ({
+test('a panel at the edge moves nothing, is remembered, and closes by its button, by Escape and by its own @full', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -418,7 +418,7 @@ test('a panel at the edge moves nothing, is remembered, and closes by its button
   await expect(rules).toBeHidden();
 });
 
-test('an entry is followed by its number, and says the command of this tab', async ({ page }) => {
+test('an entry is followed by its number, and says the command of this tab @full', async ({ page }) => {
   await open(page, 'slow=5&commands=0');
   await page.keyboard.press('c');
   await page.keyboard.type('put /class/a 42');

@@ -1,3 +1,4 @@
+import process from 'node:process';
 import { describe, expect, it } from 'vitest';
 import { runnableProtocols } from '../facts.js';
 import { findProtocol } from '../registry.js';
@@ -5,7 +6,7 @@ import { faultKinds } from './fault-kinds.js';
 import { runSeed } from './run-seed.js';
 
 /** More of them, and longer: `npm run sim -- --images`. */
-const seeds = 12;
+const seeds = process.env['QUORATE_FULL'] === '1' ? 12 : 4;
 const steps = 300;
 /** Lulls take most of a short seed's time, and do nothing to a host that other faults don't. */
 const faults = new Set(faultKinds.filter((kind) => kind !== 'lulls'));

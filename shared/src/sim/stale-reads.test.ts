@@ -1,3 +1,4 @@
+import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import { checkLinearizability, type OperationLine } from '../check/index.js';
 import { multiPaxos } from '../consensus/multi-paxos/index.js';
@@ -9,7 +10,7 @@ import type { VirtualNode } from './node.js';
 import { nodeIds, simulatedRun, World } from './world.js';
 
 const path = '/lunch';
-const seeds = 10;
+const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 3;
 
 /** The holder of a lease is cut off, its clock goes at `rate`, the others change a value, and readers ask at the holder all the time. */
 function staged(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'fresh' {

@@ -14,9 +14,8 @@ test.each(Array.from({ length: 8 }, (_, i) => i + 1))('the room of seed %d keeps
 });
 
 test('equal seeds give equal rooms', async () => {
-  const fingerprints = await Promise.all(
-    [5, 5, 6].map((seed) => fingerprintOf({ seed, tabs: 4, steps: 30 })),
-  );
+  const steps = process.env['QUORATE_FULL'] === '1' ? 30 : 8;
+  const fingerprints = await Promise.all([5, 5, 6].map((seed) => fingerprintOf({ seed, tabs: 4, steps })));
   expect(fingerprints[1]).toBe(fingerprints[0]);
   expect(fingerprints[2]).not.toBe(fingerprints[0]);
 });
