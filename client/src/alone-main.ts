@@ -40,6 +40,9 @@ async function playAlone(element: Element): Promise<void> {
   if (home !== null) {
     const tabs = home.nodes.filter(({ was }) => was !== 'closed').length;
     const name = params.get('name') ?? playerName();
+    // Whoever opens the address elsewhere must come to the same class.
+    params.set('name', name);
+    history.replaceState(history.state, '', `?${params}${location.hash}`);
     const begin = (of: string) => classOfPlayer(home, of);
     const desk =
       home.homework === null ? null : new Desk(name, home.homework, home, begin, triesIn(params) - 1);

@@ -15,8 +15,8 @@ export type Unread = {
   readonly version: string;
 };
 
-/** What stands before each answer, with the version that made it. */
-const mark = /quorate-(\d+\.\d+\.\d+\S{0,20})\s+/;
+/** What stands before each answer, with the version that made it. Early files wrote `1`, or `home-1`. */
+const mark = /quorate-(\d+\.\d+\.\d+\S{0,20}|(?:home-)?1)\s+/;
 /** A large lecture. */
 const linesMax = 500;
 const nameLengthMax = 60;
@@ -67,7 +67,7 @@ export function nameOf(typed: string): string {
 function plain(text: string, lengthMax: number): string {
   return text
     .replace(/[|\s]+/g, ' ')
-    .replace(/quorate-(?=\d)/g, 'quorate ')
+    .replace(/quorate-/g, 'quorate ')
     .trim()
     .slice(0, lengthMax);
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { virtualClass } from '../solo/virtual-class.js';
 import { Branches } from './branches.js';
+import { readWays, writeWays } from './ways.js';
 
 const begin = () => virtualClass(3, 1);
 
@@ -94,4 +95,14 @@ test('who waits for a moment hears how far it has come, and can stay there', asy
   expect(shares).toEqual([0, expect.closeTo(1 / 9), expect.closeTo(2 / 9), 1]);
   expect(branches.play?.nowMs).toBeLessThan(beforeMs);
   expect(branches.play?.deeds).toEqual(play.deeds.slice(0, 1));
+});
+
+test('a branch that was running goes on after a reload', async () => {
+  const { branches, beforeMs } = await played();
+  await branches.goOnFrom(beforeMs);
+  const play = branches.play ?? expect.fail();
+  await Promise.all([play.quorate.resume(), play.quorate.crash(), play.pass(1_000)]);
+  const loaded = new Branches(begin, { most: 0, gapMinMs: 0 });
+  await loaded.enter(play, readWays(writeWays(branches.all, branches.current)));
+  expect([loaded.play?.quorate.status().paused, loaded.play?.nowMs]).toEqual([false, play.nowMs]);
 });

@@ -137,7 +137,8 @@ export class Branches {
       await left?.play.standStill();
       const play = branch.play ?? (await this.#come(branch.course, left?.play ?? null));
       const isThere = play.nowMs >= branch.course.nowMs;
-      if (branch.from !== null) await play.standStill();
+      // A page that is loaded anew goes on as it was.
+      if (left !== null && branch.from !== null) await play.standStill();
       if (isThere) await this.#takeInHand(branch.from);
       const isLeft = (each: Branch): boolean => each.id === left?.branch.id;
       const others = this.#all.filter(

@@ -1,3 +1,4 @@
+import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
 import { virtualClass } from '../solo/virtual-class.js';
 import { Play } from './play.js';
@@ -16,4 +17,22 @@ test('of real time only the messages before a pause are kept, however long that 
   expect(kept).toEqual(expect.arrayContaining(sent.filter(({ wallMs }) => wallMs > pausedMs - underWayMs)));
   expect(kept.length).toBeGreaterThan(0);
   expect(kept.length).toBeLessThan(sent.length / 2);
+});
+
+test('a message of slow motion that ends at real time does so for who comes later, too, and copies of a word count', async () => {
+  const play = new Play(virtualClass(3, 1));
+  play.listen();
+  const { quorate } = play;
+  const ids = (events: readonly TraceEvent[], type: 'arrived' | 'delivered') =>
+    events.flatMap((event) => (event.type === type ? [event.message] : []));
+  const waiting = (events: readonly TraceEvent[]) =>
+    ids(events, 'arrived').filter((id) => !ids(events, 'delivered').includes(id));
+  await Promise.all([quorate.start({ protocol: 'raft' }), play.pass(2_000)]);
+  await Promise.all([quorate.pace.set(1 / 20), play.pass(500)]);
+  while (waiting(quorate.trace()).length === 0) await play.pass(50);
+  await Promise.all([quorate.pace.set(1), quorate.broadcast('tea'), play.pass(8_000)]);
+  expect(waiting(play.told.all)).toEqual([]);
+  const copies = (events: readonly TraceEvent[]) =>
+    events.filter((event) => event.type === 'delivered' && event.info.entries > 0).length;
+  expect(copies(play.told.all)).toBe(copies(quorate.trace()));
 });

@@ -41,6 +41,7 @@ test('whose line is no answer is named with the reason, and nobody can fill the 
     [`${mark} lostWord 0 | a`, 'damaged'],
     [`${mark} lostWord 0`, 'damaged', ''],
     [`${mark} lostWord ${'0.'.repeat(60)}0 | a | b |`, 'damaged'],
+    ['quorate-1 lostWord 0 | a | b |', 'otherVersion'],
     ['quorate-9.9.9 lostWord 0 | a | b |', 'otherVersion'],
   ])
     expect(readAnswers(bad), bad).toMatchObject({ answers: [], unread: [{ name, because }] });

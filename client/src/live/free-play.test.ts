@@ -180,9 +180,10 @@ test.each(['raft', 'multi-paxos', 'zab', 'pbft'] as const)(
     screen.say('tea');
     await pass(1_000);
     expect([quorate.status().stoppedAt, decided()]).toEqual(['commit', ['tea']]);
-    // In PBFT each replica decides by itself.
-    if (protocol === 'pbft') return;
-    await Promise.all([quorate.step({ until: 'commit' }), pass(1_000)]);
+    // Others commit it, too: who follows, and who leads next.
+    const { leader } = quorate.status();
+    await Promise.all([quorate.crash(leader ?? ''), pass(500)]);
+    await Promise.all([quorate.step({ until: 'commit' }), pass(3_000)]);
     expect(quorate.status().paused).toBe(false);
   },
 );

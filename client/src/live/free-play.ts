@@ -91,7 +91,7 @@ export class FreePlay {
   async enter({ course, past }: Shown, ways: unknown = null): Promise<void> {
     await this.#branches.enter(course, readWays(ways));
     const { play } = this.#branches;
-    if (play?.quorate.status().paused === true) await play.pass(toldWithinMs);
+    if (course.deeds.length === 0 && play?.quorate.status().paused === true) await play.pass(toldWithinMs);
     this.#shown();
     if (past !== null && this.#app !== null) lookAt(this.#app, past);
     const { scheduler } = browserPage;

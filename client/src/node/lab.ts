@@ -1,6 +1,6 @@
 import type { ControlAction, InstanceName, NodeId, RunId } from '@quorate/shared/core';
 import type { FaultEntry, LiarSpec } from '@quorate/shared/faults';
-import type { InputRecording, LabStep, Milestone, RequestAnswer, StepError } from '@quorate/shared/host';
+import type { InputRecording, LabStep, RequestAnswer, StepError, Until } from '@quorate/shared/host';
 import type { WireErrorCode } from '@quorate/shared/wire';
 import type { Scheduler } from '../mesh/index.js';
 import type { StoredKeys } from './keys/index.js';
@@ -95,7 +95,7 @@ export class Lab {
   #isRead = false;
   #isStillForGood = false;
   #administrators: readonly NodeId[] | null = [];
-  #pausesAt: { readonly run: RunId; readonly milestone: Milestone | null } | null = null;
+  #pausesAt: { readonly run: RunId; readonly until: Until | null } | null = null;
   /** How this node lies, by run; each new worker is told. */
   readonly #lies = new Map<RunId, LiarSpec>();
   #still: StandStill | null = null;
@@ -223,10 +223,10 @@ export class Lab {
   }
 
   /** Lets the node pause by itself at this milestone, before it is told to go on; null calls it off. */
-  pauseAt(run: RunId, milestone: Milestone | null): void {
-    if (this.#pausesAt?.run === run && this.#pausesAt.milestone === milestone) return;
-    this.#pausesAt = { run, milestone };
-    this.#post({ type: 'pauseAt', run, milestone });
+  pauseAt(run: RunId, until: Until | null): void {
+    if (this.#pausesAt?.run === run && this.#pausesAt.until?.milestone === until?.milestone) return;
+    this.#pausesAt = { run, until };
+    this.#post({ type: 'pauseAt', run, until });
   }
 
   /** Lets one thing happen at the paused node. */

@@ -47,7 +47,7 @@ describe('a run', () => {
     host.extendRun('none', ['server']);
     host.setFaults('none', []);
     host.lie('none', null);
-    host.pauseAt('none', 'commit', () => undefined);
+    host.pauseAt('none', { milestone: 'commit', committed: 0 }, () => undefined);
     expect([lab.node(1).failures, host.run('none')]).toEqual([[], undefined]);
   });
 
@@ -82,7 +82,7 @@ describe('a run', () => {
     node.boot();
     lab.startRun(node, { instances: [] });
     expect(node.request('read', new Uint8Array())).toEqual([{ ok: false, error: 'stopped' }]);
-    node.host.pauseAt(labRun, 'commit', () => undefined);
+    node.host.pauseAt(labRun, { milestone: 'commit', committed: 0 }, () => undefined);
     node.host.setPace(1, true);
     const fire = { kind: 'fire', instance: 'server', timer: 't' } as const;
     expect(node.host.step(labRun, fire)).toBe('nothing-waits');

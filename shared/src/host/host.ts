@@ -6,7 +6,7 @@ import type { HostContext, HostPorts, StepObserver } from './context.js';
 import type { Contradiction } from './evidence/statements.js';
 import type { Instance } from './instance.js';
 import { type Cancel, LabClock } from './lab/lab-clock.js';
-import type { LabStep, Milestone, StepError } from './lab/stepping.js';
+import type { LabStep, StepError, Until } from './lab/stepping.js';
 import { sleptMs, stoodStillMs, watchdogMs } from './limits.js';
 import { messageId } from './messages/message-id.js';
 import type { InputLimits, InputRecording } from './record/input-recording.js';
@@ -242,8 +242,8 @@ export class Host {
    * Pauses this node as soon as its server has come to `milestone`, and says so once; null calls that off. The other
    * nodes go on until they are told.
    */
-  pauseAt(id: RunId, milestone: Milestone | null, reached: () => void): void {
-    this.#runs.get(id)?.watchFor(milestone, () => {
+  pauseAt(id: RunId, until: Until | null, reached: () => void): void {
+    this.#runs.get(id)?.watchFor(until, () => {
       this.setPace(this.#clock.pace, true);
       reached();
     });

@@ -11,7 +11,7 @@ export * from './image/image.js';
 export { ImageError } from './image/image-bytes.js';
 export type { HostImage, RunImage } from './image/images.js';
 export { LabClock } from './lab/lab-clock.js';
-export { type LabStep, type Milestone, milestones, type StepError } from './lab/stepping.js';
+export { type LabStep, type Milestone, milestones, type StepError, type Until } from './lab/stepping.js';
 export { LinkRequests } from './links/link-requests.js';
 export * from './ports.js';
 export { type InputLimits, type InputRecording, replay } from './record/input-recording.js';

@@ -27,7 +27,7 @@ import { Instance } from './instance.js';
 import type { HeldSnapshot } from './instance-context.js';
 import { ClockFaults } from './lab/clock-faults.js';
 import { LabClock } from './lab/lab-clock.js';
-import { type LabStep, type Milestone, MilestoneWatch, type StepError } from './lab/stepping.js';
+import { type LabStep, MilestoneWatch, type StepError, type Until } from './lab/stepping.js';
 import { signaturesPerMessageMax, snapshotAbandonedMs } from './limits.js';
 import { FaultyLinks, type Touch } from './links/faulty-links.js';
 import { LinkWishes } from './links/link-wishes.js';
@@ -284,11 +284,11 @@ export class Run {
   }
 
   /** Calls `reached` once, when the server of this node has come to the milestone; nobody is called for null. */
-  watchFor(milestone: Milestone | null, reached: () => void): void {
+  watchFor(until: Until | null, reached: () => void): void {
     const server = this.#instances.get(serverInstance);
     this.#milestone = null;
-    if (milestone === null || server === undefined) return;
-    const watch = new MilestoneWatch(milestone, this.#context.self, server.observe(), this.spec.protocol);
+    if (until === null || server === undefined) return;
+    const watch = new MilestoneWatch(until, this.#context.self, server.observe(), this.spec.protocol);
     this.#milestone = { watch, reached };
   }
 

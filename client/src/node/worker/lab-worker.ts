@@ -276,8 +276,8 @@ export class LabWorker {
         this.#administrators = message.nodes;
         return;
       case 'pauseAt': {
-        const { run, milestone } = message;
-        return host.pauseAt(run, milestone, () => post({ type: 'reached', run }));
+        const { run, until } = message;
+        return host.pauseAt(run, until, () => post({ type: 'reached', run }));
       }
       case 'step': {
         const { id, run, step } = message;

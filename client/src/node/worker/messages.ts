@@ -3,10 +3,10 @@ import type { FaultEntry, LiarSpec } from '@quorate/shared/faults';
 import type {
   InputRecording,
   LabStep,
-  Milestone,
   Priority,
   RequestAnswer,
   StepError,
+  Until,
 } from '@quorate/shared/host';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { WireErrorCode } from '@quorate/shared/wire';
@@ -59,7 +59,7 @@ export type ToLab =
   /** These nodes may ask for other voters or another leader; null: all may. Nobody may before this has come. */
   | { readonly type: 'administrators'; readonly nodes: readonly NodeId[] | null }
   /** Pause by yourself at this milestone; null calls it off. */
-  | { readonly type: 'pauseAt'; readonly run: RunId; readonly milestone: Milestone | null }
+  | { readonly type: 'pauseAt'; readonly run: RunId; readonly until: Until | null }
   | { readonly type: 'step'; readonly id: number; readonly run: RunId; readonly step: LabStep }
   | { readonly type: 'peer'; readonly peer: NodeId; readonly up: boolean }
   /** A link that was asked for could not be had; it is tried again. */

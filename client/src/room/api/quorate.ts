@@ -499,8 +499,10 @@ export class Quorate implements QuorateApi {
   async step(next: StepInput, named?: string): Promise<void> {
     const { room, run } = this.#access.drivesRun(named);
     const order = checkStep(next);
-    if ('until' in order)
-      return changeRoom(room, { kind: 'pause', run: run.id, paused: false, until: order.until });
+    if ('until' in order) {
+      const committed = this.#observed?.of(run.id)?.committed ?? 0;
+      return changeRoom(room, { kind: 'pause', run: run.id, paused: false, until: order.until, committed });
+    }
     if (!run.paused) throw new QuorateError('not-paused', 'The lab runs. Pause it first: quorate.pause().');
     if (!takesPart(run, order.node))
       throw new QuorateError('unknown-node', `${order.node} takes no part in that run.`);

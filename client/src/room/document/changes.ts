@@ -65,6 +65,8 @@ export const ChangeSchema = v.variant('kind', [
     run: RunIdSchema,
     paused: v.boolean(),
     until: v.nullable(v.picklist(milestones)),
+    /** Up to there some node is known to have decided. */
+    committed: v.optional(CounterSchema),
     /** What it stands still for. */
     reason: v.optional(v.picklist(pauseReasons)),
   }),
@@ -236,14 +238,17 @@ function roomsPaceAfter(runs: Runs, pace: number): Runs {
   return runs.map((run) => (run.running && run.group === null ? { ...run, pace } : run));
 }
 
-function pausedAfter(document: RoomDocument, { run: id, paused, until, reason }: Made<'pause'>): Runs {
+function pausedAfter(
+  document: RoomDocument,
+  { run: id, paused, until, committed = 0, reason }: Made<'pause'>,
+): Runs {
   const { question } = document;
   if (!paused && question?.run === id && takesAnswers(question))
     throw new QuorateError(
       'question-stands',
       'The class is being asked something: close the question first.',
     );
-  const wish = until === null ? null : { milestone: until, serial: document.version };
+  const wish = until === null ? null : { milestone: until, committed, serial: document.version };
   const stoppedAt = paused ? (reason ?? null) : null;
   return changeRun(document.runs, running(document, id).id, { paused, until: wish, stoppedAt });
 }

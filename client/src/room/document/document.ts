@@ -59,8 +59,17 @@ export const RunEntrySchema = v.object({
   paused: v.boolean(),
   /** How often it has stood still. */
   pauses: v.optional(CounterSchema, 0),
-  /** The milestone at which the lab pauses; `serial` tells one such wish from the next. Null where it just runs. */
-  until: v.optional(v.nullable(v.object({ milestone: v.picklist(milestones), serial: CounterSchema })), null),
+  /** The milestone at which the lab pauses, as `Until` has it; `serial` tells one such wish from the next. Null where it just runs. */
+  until: v.optional(
+    v.nullable(
+      v.object({
+        milestone: v.picklist(milestones),
+        committed: v.optional(CounterSchema, 0),
+        serial: CounterSchema,
+      }),
+    ),
+    null,
+  ),
   /** The milestone at which it has paused, or what a story has paused it for; null where somebody has just paused it, and where it runs. */
   stoppedAt: v.optional(v.nullable(v.picklist([...milestones, ...pauseReasons])), null),
   faults: v.pipe(v.array(FaultEntrySchema), v.maxLength(faultsMax)),

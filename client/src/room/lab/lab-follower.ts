@@ -13,7 +13,7 @@ export function followDocument(lab: Lab, document: RoomDocument, self: NodeId): 
   const protocol = run === null ? null : protocolOf(run);
   if (run === null || protocol === null) return lab.standStill(null);
   // Before it goes on: what it is to stop at may be the first thing that happens.
-  lab.pauseAt(run.id, run.paused ? null : (run.until?.milestone ?? null));
+  lab.pauseAt(run.id, run.paused ? null : run.until);
   lab.pace(run.pace, run.paused);
   lab.run({
     run: run.id,

@@ -93,6 +93,11 @@ export class Observed {
     return told.toSorted((one, other) => decidedBy(other) - decidedBy(one))[0]?.decided ?? [];
   }
 
+  /** The highest index that some node has last told to be committed. */
+  get committed(): number {
+    return Math.max(0, ...[...this.#newest.values()].map(({ observation }) => observation.commitIndex));
+  }
+
   /** Every node, as it last told of itself. */
   nodes(): { readonly [node: string]: NodeSummary } {
     return Object.fromEntries(this.#newest);

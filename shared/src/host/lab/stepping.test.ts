@@ -105,7 +105,7 @@ describe('a pause at a milestone', () => {
   });
 
   const watching = (milestone: Milestone, now: Observation, kind: ProtocolKind = 'log') =>
-    new MilestoneWatch(milestone, 'a', now, { kind });
+    new MilestoneWatch({ milestone, committed: 0 }, 'a', now, { kind });
 
   it('comes when a node knows what is chosen, not with what it knew before', () => {
     const watch = watching('commit', observation({}), 'decision');
@@ -160,7 +160,7 @@ describe('a pause at a milestone', () => {
   it('stops the node in the very step of its server', () => {
     const lab = new Lab({ nodes: 1 }).start(choosing);
     const { host } = lab.node(1);
-    host.pauseAt(labRun, 'commit', () => undefined);
+    host.pauseAt(labRun, { milestone: 'commit', committed: 0 }, () => undefined);
     lab.node(1).do([{ type: 'commit', entries: [{ index: 1, reign: 1, command: null }] }]);
     expect(host.paused).toBe(true);
   });
@@ -170,7 +170,7 @@ describe('a pause at a milestone', () => {
     const [one, other] = lab.nodes.map(({ host }) => host);
     let reached = 0;
     for (const host of [one, other]) {
-      host?.pauseAt(labRun, 'commit', () => {
+      host?.pauseAt(labRun, { milestone: 'commit', committed: 0 }, () => {
         reached += 1;
       });
     }
@@ -188,7 +188,7 @@ describe('a pause at a milestone', () => {
   it('can be called off', () => {
     const lab = new Lab({ nodes: 1 }).start(choosing);
     const { host } = lab.node(1);
-    host.pauseAt(labRun, 'commit', () => undefined);
+    host.pauseAt(labRun, { milestone: 'commit', committed: 0 }, () => undefined);
     host.pauseAt(labRun, null, () => undefined);
     host.request(labRun, 'propose', encodeOperation({ op: 'put', path: '/a', value: 1 }), () => undefined);
     expect(host.paused).toBe(false);

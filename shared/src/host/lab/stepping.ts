@@ -1,4 +1,12 @@
-import type { Effect, InstanceName, NodeId, Observation, ProtocolKind, Reign } from '../../core/index.js';
+import type {
+  Effect,
+  Index,
+  InstanceName,
+  NodeId,
+  Observation,
+  ProtocolKind,
+  Reign,
+} from '../../core/index.js';
 import { writtenIn } from '../../store/index.js';
 import type { MessageId } from '../../trace/index.js';
 
@@ -20,23 +28,28 @@ export const milestones = ['stand', 'vote', 'lead', 'commit'] as const;
  */
 export type Milestone = (typeof milestones)[number];
 
+/** `committed`: up to there some node had decided before. Who commits that, too, as a new leader does, has decided nothing new. */
+export type Until = { readonly milestone: Milestone; readonly committed: Index };
+
 /** Tells when a server has come to a milestone, by what it shows of itself. */
 export class MilestoneWatch {
   readonly #milestone: Milestone;
   readonly #self: NodeId;
   readonly #kind: ProtocolKind;
+  readonly #committed: Index;
   #commitIndex: number;
   #votes: string;
   #stands: Reign | null;
   #leads: Reign | null;
 
   constructor(
-    milestone: Milestone,
+    { milestone, committed }: Until,
     self: NodeId,
     now: Observation,
     { kind }: { readonly kind: ProtocolKind },
   ) {
     this.#kind = kind;
+    this.#committed = committed;
     this.#milestone = milestone;
     this.#self = self;
     this.#commitIndex = now.commitIndex;
@@ -50,8 +63,7 @@ export class MilestoneWatch {
     switch (this.#milestone) {
       case 'commit':
         if (this.#kind !== 'log') return now.commitIndex > this.#commitIndex;
-        // A follower only hears of what was decided before, unless it counts who agrees by itself.
-        return (now.leader === this.#self || now.slots !== undefined) && effects.some(commitsWord);
+        return effects.some((effect) => commitsWord(effect, this.#committed));
       case 'stand': {
         const before = this.#stands;
         this.#stands = standsIn(now);
@@ -84,9 +96,11 @@ export class MilestoneWatch {
 }
 
 /** What opens a reign or a session is committed, too, and nobody has said it. */
-function commitsWord(effect: Effect<unknown>): boolean {
+function commitsWord(effect: Effect<unknown>, after: Index): boolean {
   if (effect.type !== 'commit' || effect.isTentative === true) return false;
-  return effect.entries.some(({ command }) => command !== null && writtenIn(command) !== null);
+  return effect.entries.some(
+    ({ index, command }) => index > after && command !== null && writtenIn(command) !== null,
+  );
 }
 
 /** The reign that this node asks for. Who only asks whether it would get votes has not stood up. */
