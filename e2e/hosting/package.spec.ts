@@ -50,7 +50,7 @@ function within(folder: string) {
   return { cwd: path.join(folder, 'empty'), env: { ...Object.fromEntries(own), ...npm } };
 }
 
-test('the package starts by npx in an empty folder with the network off, and carries all it needs @full', async ({
+test('the package starts by npx in an empty folder with the network off, and carries all it needs', async ({
   context,
 }) => {
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-package-'));

@@ -87,7 +87,10 @@ test('a class that is held stands still at that very moment', async () => {
 
 test('a class that has only skimmed has all that was told, each event once, from one that has come the same way', async () => {
   const { play } = await played();
-  for (const sinceMs of [1_000, 5_000, 7_000, 9_005]) {
+  const sent = play.told.all.findLast(({ type }) => type === 'sent') ?? expect.fail();
+  // It has happened by then, and nobody has heard of it yet.
+  const untoldMs = play.nowMs - (play.lesson.host.room.page.wallMs() - sent.wallMs) + 1;
+  for (const sinceMs of [1_000, 7_000, untoldMs]) {
     const follower = new Play(begin());
     follower.skim();
     await follower.follow(play.deeds, sinceMs);
