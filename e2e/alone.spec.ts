@@ -26,7 +26,7 @@ test('the solo lab opens from a disk without a network, and an exercise is solve
   await goOn.click();
   await expect(page.getByText(/vote first/)).toBeVisible();
   // What has decided it is shown, and now again.
-  await page.getByRole('button', { name: 'Show how' }).click();
+  await page.getByRole('button', { name: 'See what happened' }).click();
   await page.getByRole('button', { name: 'Back to now' }).click();
   // The address holds the moment.
   await page.getByRole('button', { name: 'Take back' }).click();
@@ -88,7 +88,7 @@ for (const name of exerciseNames)
       await page.goto(
         `${file}?exercise=${name}&name=Minji&moves=${moves.map((move) => all.indexOf(move)).join('.')}`,
       );
-      await page.getByRole('button', { name: 'Show how' }).click();
+      await page.getByRole('button', { name: 'See what happened' }).click();
       await expect(page.getByRole('button', { name: 'Back to now' }), because).toBeVisible();
     }
   });

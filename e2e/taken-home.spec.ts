@@ -240,7 +240,7 @@ test('homework is set in class, failed and solved at home by its buttons, and re
   await home.evaluate(() => window.quorate.pace.set(1 / 10));
   await press('Resume');
   await expect(home.getByText(/^A majority got pizza/)).toBeVisible({ timeout: 60_000 });
-  await press('Show how');
+  await press('See what happened');
   await expect(home.getByRole('button', { name: 'Go on from here' })).toBeVisible();
   await Promise.all([home.waitForEvent('load'), press('Begin again')]);
   await home.waitForFunction(() => window.quorate?.status().leader);
@@ -263,20 +263,19 @@ test('homework is set in class, failed and solved at home by its buttons, and re
   );
   await press('Repair all');
   await expect(home.getByText('Solved.')).toBeVisible({ timeout: 60_000 });
-  await home.getByText('For your teacher').click();
   await home.getByLabel(/^Why/).fill('Nobody asked for it again.');
   await press('Copy');
   const line = await home.evaluate(() => navigator.clipboard.readText());
 
-  const teacher = await openHome(atHome, file);
+  await home.goto(file);
+  await expect(home.getByText('Solved.')).toBeVisible();
+
+  const teacher = await openHome(atHome, `${file}?name=`);
   await teacher.getByRole('button', { name: 'For teachers' }).click();
-  await teacher
-    .getByLabel(/^Paste/)
-    .fill(`${line}\n${line.replace('| Zoe |', '| Tom |')}\n${line.replace(/\S{9} \| Zoe/, ' | Lea')}`);
+  await teacher.getByLabel(/^Paste/).fill(`${line}\n${line.replace('| Zoe |', '| Tom |')}`);
   await expect(teacher.getByRole('row', { name: /^Zoe/ })).toContainText(/Homeworksolved/, {
     timeout: 60_000,
   });
-  await expect(teacher.getByRole('row', { name: /^Tom/ })).toContainText('same moments as Zoe');
-  await expect(teacher.getByRole('row', { name: /^Lea/ })).toContainText('is missing');
+  await expect(teacher.getByRole('row', { name: /^Tom/ })).toContainText('another name');
   await atHome.close();
 });

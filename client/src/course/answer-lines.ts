@@ -11,7 +11,7 @@ export type AnswerLine = {
 /** A line that is no answer for this page. `name`: empty where not even that is left of it. `version`: of the Quorate that wrote it. */
 export type Unread = {
   readonly name: string;
-  readonly because: 'damaged' | 'otherTask' | 'otherVersion' | 'tooMany';
+  readonly because: 'damaged' | 'otherTask' | 'otherName' | 'otherVersion' | 'tooMany';
   readonly version: string;
 };
 
@@ -30,7 +30,7 @@ export function writeLine({ task, done, name, why }: AnswerLine): string {
 /** All answers in what a teacher has pasted, each once, and whose lines are none; whatever stands around them is left out. */
 export function readLines<Answer extends object>(
   pasted: string,
-  answerOf: (line: AnswerLine) => Answer | 'damaged' | 'otherTask',
+  answerOf: (line: AnswerLine) => Answer | Unread['because'],
 ): { readonly answers: readonly Answer[]; readonly unread: readonly Unread[] } {
   const answers = new Map<string, Answer>();
   const unread = new Map<string, Unread>();

@@ -106,3 +106,17 @@ test('a branch that was running goes on after a reload', async () => {
   await loaded.enter(play, readWays(writeWays(branches.all, branches.current)));
   expect([loaded.play?.quorate.status().paused, loaded.play?.nowMs]).toEqual([false, play.nowMs]);
 });
+
+test('a link that one press has cut both ways is whole again after one step back, and without that press', async () => {
+  const { branches, play } = await played();
+  const [from = '', to = ''] = play.lesson.tabs.map(({ id }) => id);
+  const { faults } = play.quorate;
+  const cuts = [faults.add({ kind: 'cut', from, to }), faults.add({ kind: 'cut', from: to, to: from })];
+  await Promise.all([...cuts, play.pass(1_000)]);
+  const faultsNow = () => branches.play?.lesson.host.room.run?.faults;
+  await branches.undo();
+  expect(faultsNow()).toEqual([]);
+  await branches.show(1);
+  await branches.leaveOut(play.deeds.find(({ action }) => action === 'faults.add') ?? expect.fail());
+  expect(faultsNow()).toEqual([]);
+});

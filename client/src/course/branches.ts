@@ -1,5 +1,5 @@
 import type { VirtualClass } from '../solo/virtual-class.js';
-import { type Course, type Deed, isChange } from './course.js';
+import { type Course, changesIn, type Deed, isChange, isSamePress } from './course.js';
 import { Followers, type FollowersOptions } from './followers.js';
 import { Play } from './play.js';
 import { underWayMs } from './told.js';
@@ -83,16 +83,16 @@ export class Branches {
   /** Begins one at the moment before the last change. */
   async undo(): Promise<void> {
     const deeds = this.play?.deeds ?? [];
-    const last = deeds.findLastIndex(isChange);
-    const undone = deeds[last];
-    if (undone !== undefined) await this.#branch({ deeds: deeds.slice(0, last), nowMs: undone.atMs });
+    const undone = changesIn(deeds).at(-1);
+    if (undone !== undefined)
+      await this.#branch({ deeds: deeds.slice(0, deeds.indexOf(undone)), nowMs: undone.atMs });
   }
 
   /** Begins one in which this was not done, and comes to the same moment. */
   async leaveOut(left: Deed): Promise<void> {
     if (this.play === null) return;
     const { deeds, nowMs } = this.play;
-    await this.#branch({ deeds: deeds.filter((deed) => deed !== left), nowMs }, left);
+    await this.#branch({ deeds: deeds.filter((deed) => !isSamePress(deed, left)), nowMs }, left);
   }
 
   async show(id: number): Promise<void> {

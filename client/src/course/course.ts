@@ -29,6 +29,19 @@ export function isChange({ action, given: [first] }: Deed): boolean {
   return !runsOn && !passing.has(action);
 }
 
+/** Whether both come of one press, as the two directions of a cut do. */
+export function isSamePress(a: Deed, b: Deed): boolean {
+  return a.atMs === b.atMs && a.action === b.action;
+}
+
+/** What has changed a course: the first deed of each press. */
+export function changesIn(deeds: readonly Deed[]): readonly Deed[] {
+  return deeds.filter(isChange).filter((deed, i, all) => {
+    const before = all[i - 1];
+    return before === undefined || !isSamePress(deed, before);
+  });
+}
+
 /** How far a class has come, and all that was done in it. The same beginning comes to the same by it. */
 export type Course = { readonly deeds: readonly Deed[]; readonly nowMs: number };
 

@@ -1,6 +1,6 @@
 import { type Signal, signal } from '@preact/signals';
 import { Branches, type OnTheWay } from '../course/branches.js';
-import { courseMaxMs, isChange } from '../course/course.js';
+import { changesIn, courseMaxMs } from '../course/course.js';
 import type { Play } from '../course/play.js';
 import { readWays, writeWays } from '../course/ways.js';
 import type { VirtualClass } from '../solo/virtual-class.js';
@@ -74,7 +74,7 @@ export class FreePlay {
       isTooLong: this.#isTooLong,
       behindMs: () => this.#app?.behindMs() ?? 0,
       beganMs: () => this.#app?.beganMs() ?? 0,
-      done: () => (branches.play?.deeds ?? []).filter(isChange),
+      done: () => changesIn(branches.play?.deeds ?? []),
       goOnFrom: (wallMs) => go(branches.goOnFrom(this.#app?.momentAt(wallMs) ?? 0)),
       leaveOut: (done) => go(branches.leaveOut(done)),
       undo: () => go(branches.undo()),

@@ -14,10 +14,15 @@ const wholePage = import.meta.env.MODE === 'file' ? document.documentElement.out
 /** The solo lab as one file, and the address of its public copy. */
 type BlankPage = { readonly html: string; readonly home: string | null };
 
+/** Once it is here it stays: its server may leave before the last file is made. */
+let fetched: BlankPage | null = null;
+
 /** Rejects where the page can't be had. */
 export async function blankPage(texts: HomeTexts, folder = clientFolder()): Promise<BlankPage> {
+  if (fetched !== null) return fetched;
   const [html, home] = await Promise.all([wholePage ?? fetchPage(folder, texts), publicHome(folder)]);
-  return { html, home };
+  fetched = { html, home };
+  return fetched;
 }
 
 /** A page that goes on with what was taken home, and where it can be opened by a link. */

@@ -93,18 +93,26 @@ test('homework is done once the class comes to it, and what is handed in is play
     nowMs: 9_000,
     deeds: [{ atMs: 5_000, action: 'groups.show', given: ['no run'] }],
   });
-  const impossible = solved.replace(/\S+ \| Zoe/, `${cantBeDone} | Lea`);
+  const impossible = solved.replace(/\S+ \| Zoe \|.*/, `${cantBeDone} | Zoe | why not |`);
   teacher.readAnswers(`${impossible}\n> ${solved.replace(/(.{60})/g, '$1\n')}`);
   const judged = () => teacher.answers.value?.map(({ name, isSolved }) => [name, isSolved]);
   await expect.poll(judged, { timeout: 60_000 }).not.toContainEqual([expect.any(String), null]);
   expect(judged()).toEqual([
-    ['Lea', false],
+    ['Zoe', false],
     ['Zoe', true],
   ]);
 
-  // A line that was copied is shown as such, and one for other homework is not judged.
-  teacher.readAnswers(`${solved} ${solved.replace('| Zoe |', '| Tom |')} ${impossible}`);
-  expect(teacher.answers.value?.map(({ sameAs }) => sameAs)).toEqual([['Tom'], ['Zoe'], []]);
+  // It is still there another day.
+  expect(deskOf('Zoe').handIn('nobody else had it')).toBe(solved);
+
+  // A line that was copied is shown as such, and so is a copied address. One for other homework is not judged.
+  const copier = deskOf('Lea');
+  copier.look(play);
+  teacher.readAnswers(
+    `${solved} ${solved.replace('| Zoe |', '| Tom |')} ${copier.handIn('so')} ${impossible}`,
+  );
+  expect(teacher.answers.value?.map(({ sameAs }) => sameAs)).toEqual([['Lea'], ['Zoe'], []]);
+  expect(teacher.unread.value).toMatchObject([{ name: 'Tom', because: 'otherName' }]);
   teacher.readAnswers('');
   const other = deskOf('', { kind: 'leads', node: leader });
   other.readAnswers(solved);
@@ -166,7 +174,8 @@ test.each([true, false])(
   'who follows the hint strikes a word out; the leader has said it: %s',
   async (isOwn) => {
     const { leader, author, others, playOf, deskOf } = await taken(false, isOwn);
-    const [desk, play] = [deskOf('Zoe'), playOf('Zoe')];
+    // Who has no name is not remembered.
+    const [desk, play] = [deskOf(''), playOf('')];
     const { quorate } = play;
     await Promise.all([
       quorate.crash(author),

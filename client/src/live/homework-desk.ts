@@ -1,5 +1,6 @@
 import { type Signal, signal } from '@preact/signals';
 import { nextUint32, seedRandom } from '@quorate/shared/core';
+import { recall, remember } from '../choices.js';
 import { readLines, type Unread, writeLine } from '../course/answer-lines.js';
 import { type Course, isChange, readCourse, writeCourse } from '../course/course.js';
 import { GoalWatch, type Standing } from '../course/goal.js';
@@ -54,8 +55,15 @@ export class Desk implements HomeworkDesk {
     this.note = note;
     this.#begin = begin;
     this.#home = home;
-    this.#task = `home-${nextUint32(seedRandom(1, JSON.stringify([home.run.id, home.dateMs, goal]))).toString(36)}`;
+    this.#task = `home-${markOf([home.run.id, home.dateMs, goal])}`;
+    this.#solved = readCourse(recall(this.#keptAs) ?? '');
+    if (this.#solved !== null) this.standing.value = 'reached';
     this.failures.value = failures;
+  }
+
+  /** Under this key the browser keeps what has solved it: the line may be sent another day. */
+  get #keptAs(): string {
+    return `quorate.alone.${this.#task}.${markOf(this.name)}`;
   }
 
   /** To be called now and then with the class that is shown. */
@@ -63,7 +71,10 @@ export class Desk implements HomeworkDesk {
     if (this.#solved !== null) return;
     const watch = this.#watchOf(play);
     this.standing.value = watch.look();
-    if (this.standing.value === 'reached') this.#solved = { deeds: [...play.deeds], nowMs: play.nowMs };
+    if (this.standing.value === 'reached') {
+      this.#solved = { deeds: [...play.deeds], nowMs: play.nowMs };
+      if (this.name !== '') remember(this.#keptAs, writeCourse(this.#solved));
+    }
     const known = this.#setbacks.size;
     for (const setback of watch.setbacks) this.#setbacks.add(JSON.stringify(setback));
     this.failures.value += this.#setbacks.size - known;
@@ -72,6 +83,7 @@ export class Desk implements HomeworkDesk {
   }
 
   again(): void {
+    remember(this.#keptAs, null);
     beginAgain(this.name, this.failures.peek() + (this.#isInVain ? 1 : 0));
   }
 
@@ -82,12 +94,18 @@ export class Desk implements HomeworkDesk {
   handIn(why: string): string {
     return this.#solved === null
       ? ''
-      : writeLine({ task: this.#task, done: writeCourse(this.#solved), name: this.name, why });
+      : writeLine({
+          task: `${this.#task}-${markOf(this.name)}`,
+          done: writeCourse(this.#solved),
+          name: this.name,
+          why,
+        });
   }
 
   readAnswers(pasted: string): void {
     const { answers, unread } = readLines(pasted, ({ task, done, name, why }) => {
-      if (task !== this.#task) return 'otherTask';
+      if (!task.startsWith(`${this.#task}-`)) return 'otherTask';
+      if (task !== `${this.#task}-${markOf(name)}`) return 'otherName';
       const course = readCourse(done);
       return course === null ? 'damaged' : { course, name, why };
     });
@@ -141,6 +159,11 @@ export class Desk implements HomeworkDesk {
       return { exercise: null, name, why, address, isSolved: this.#played.get(address) ?? null, sameAs };
     });
   }
+}
+
+/** A few letters that are others for anything else. Against mistakes and idle copies: anybody can work them out. */
+function markOf(what: unknown): string {
+  return nextUint32(seedRandom(1, JSON.stringify(what))).toString(36);
 }
 
 /** Where to see it once more, in the class of whoever did it. */

@@ -23,12 +23,13 @@ export const beNodeEn = {
     word: (protocol: string, word: string) => `Right. ${protocol} proposes “${word}”, too.`,
   },
   wrong: {
-    yes: (protocol: string) => `${protocol} says yes.`,
-    no: (protocol: string) => `${protocol} says no.`,
-    word: (protocol: string, word: string) => `${protocol} proposes “${word}”.`,
+    yes: (protocol: string) => `Not quite. ${protocol} says yes.`,
+    no: (protocol: string) => `Not quite. ${protocol} says no.`,
+    word: (protocol: string, word: string) => `Not quite. ${protocol} proposes “${word}”.`,
   },
   next: 'Next',
-  result: (right: number, of: number, protocol: string) => `${right} of ${of} as ${protocol} answers`,
+  result: (right: number, of: number, protocol: string) =>
+    `${right} of ${of} right, as ${protocol} would answer`,
   readAgain: 'These rules are worth another look:',
   again: 'Another run',
   raft: {
@@ -116,7 +117,7 @@ export const beNodeEn = {
     because: {
       newerNumber: () => 'Your promise keeps lower numbers out. A higher one gets a promise, too.',
       tellsWord: (who, word) =>
-        `The number is higher. You also tell ${who} that you have accepted “${word}”: it may be chosen already, so ${who} has to propose it.`,
+        `The number is higher. You also tell ${who} that you have accepted “${word}”: it may be chosen already, so ${who} has to propose it, unless another promise tells of a newer word.`,
       notAsked: () =>
         'Nobody asked for your promise: that message got lost. The number is high enough, and nothing else counts.',
       otherWord: (who, word) =>

@@ -19,9 +19,9 @@ export const beNodeKo: typeof beNodeEn = {
     word: (protocol, word) => `맞습니다. ${protocol}의 제안도 “${word}”입니다.`,
   },
   wrong: {
-    yes: (protocol) => `${protocol}의 대답은 “예”입니다.`,
-    no: (protocol) => `${protocol}의 대답은 “아니요”입니다.`,
-    word: (protocol, word) => `${protocol}의 제안은 “${word}”입니다.`,
+    yes: (protocol) => `아쉽습니다. ${protocol}의 대답은 “예”입니다.`,
+    no: (protocol) => `아쉽습니다. ${protocol}의 대답은 “아니요”입니다.`,
+    word: (protocol, word) => `아쉽습니다. ${protocol}의 제안은 “${word}”입니다.`,
   },
   next: '다음',
   result: (right, of, protocol) => `${of}개 중 ${right}개를 ${protocol}처럼 대답했습니다`,
@@ -117,7 +117,7 @@ export const beNodeKo: typeof beNodeEn = {
     because: {
       newerNumber: () => '약속은 더 작은 번호를 막을 뿐입니다. 더 큰 번호에는 다시 약속합니다.',
       tellsWord: (who, word) =>
-        `번호가 더 큽니다. 그리고 ${josa(`“${word}”`, '을/를')} 받아들였다고 ${who}에게 알립니다. 이미 정해진 낱말일 수도 있으니 ${josa(who, '은/는')} 그것을 제안해야 합니다.`,
+        `번호가 더 큽니다. 그리고 ${josa(`“${word}”`, '을/를')} 받아들였다고 ${who}에게 알립니다. 이미 정해진 낱말일 수도 있으니, 다른 약속에 더 새로운 낱말이 없다면 ${josa(who, '은/는')} 그것을 제안해야 합니다.`,
       notAsked: () =>
         '약속해 달라는 메시지는 오다가 사라졌습니다. 그래도 번호가 충분히 크고, 중요한 것은 그것뿐입니다.',
       otherWord: (who, word) =>

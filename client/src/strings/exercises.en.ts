@@ -21,7 +21,7 @@ export const exercisesEn = {
   nothingDone: 'nothing yet',
   plays: 'Watch what comes of it.',
   solved: 'Solved.',
-  lost: 'It can’t come to that any more.',
+  lost: 'The goal is out of reach now.',
   undo: 'Take back',
   again: 'Begin again',
   next: 'Next',
@@ -32,6 +32,7 @@ export const exercisesEn = {
     damaged: (_version: string): string => 'A part of this line is missing. Ask for it again.',
     otherTask: (_version: string): string =>
       'This answers something else. Homework is read by the file that you saved for it, exercises by the solo lab.',
+    otherName: (_version: string): string => 'This line was written under another name.',
     otherVersion: (version: string): string =>
       `Version ${version} of Quorate wrote this. Read it with that one.`,
     tooMany: (_version: string): string => 'These are too many at once. Paste the rest by itself.',
@@ -49,7 +50,7 @@ export const exercisesEn = {
   playAs: 'Begin',
   ownBeginning: 'You need it to hand in your answers: each name has a class of its own.',
   ownFirst: 'Solve it in the class of your own name. That you can hand in.',
-  showTurn: 'Show how',
+  showTurn: 'See what happened',
   why: 'Why did it work? One sentence',
   copy: 'Copy',
   answers: 'What your class has solved',

@@ -22,6 +22,7 @@ export const exercisesKo: typeof exercisesEn = {
     damaged: () => '이 줄은 일부가 빠져 있습니다. 다시 받아 주세요.',
     otherTask: () =>
       '다른 문제의 답입니다. 숙제는 그때 저장한 파일에서, 연습 문제는 혼자 하는 실험실에서 읽으세요.',
+    otherName: () => '다른 이름으로 쓴 답입니다.',
     otherVersion: (version) => `Quorate ${version} 버전에서 쓴 답입니다. 그 버전으로 읽으세요.`,
     tooMany: () => '한꺼번에 너무 많습니다. 나머지는 따로 붙여 넣으세요.',
   },

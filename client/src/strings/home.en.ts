@@ -6,7 +6,7 @@ export const homeEn = {
   what: 'A page of your own that goes on from this very moment, with every node as it is now. It needs no network, and nobody else.',
   whatLast: (time: string) =>
     `A page of your own that goes on from when all stood still, at ${time}, with every node as it was. It needs no network, and nobody else.`,
-  whichMoment: 'Which time that all stood still?',
+  whichMoment: 'From which pause?',
   thisMoment: 'this one',
   working: 'All nodes are telling what they hold…',
   youAre: (animal: string) => `At home you are ${animal}.`,
@@ -25,7 +25,7 @@ export const homeEn = {
   forTeachers: 'For teachers',
   set: 'Set it as homework',
   setWhat: 'What are they to bring about?',
-  note: 'Something to add, if you like',
+  note: 'Something to add, without names',
   setHow:
     'Everybody begins at this moment, each with other animals for these names, and the page says when it is done. What they send you back, the same page reads: “For teachers”.',
   goals: {
@@ -43,9 +43,10 @@ export const homeEn = {
     decided: (word: string) => `A majority got ${word}, and what is decided stays.`,
     struck: (word: string) => `Somebody who lacked ${word} came to lead, and the leader’s log counts.`,
   },
+  lost: 'The goal is out of reach now.',
   hints: {
     first: (name: string) =>
-      `Who reaches no majority can’t win. Cut links between the others, leave those of ${name}, and crash the leader.`,
+      `A node that reaches no majority can’t win. Press the others to cut the links between them, but none to ${name}. Then crash the leader, and give them time.`,
     knowsMost: (name: string) =>
       `Whoever knows most is elected. Let ${name} hear a word that the others don’t.`,
     turns: (name: string) =>

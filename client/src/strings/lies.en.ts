@@ -6,6 +6,7 @@ export const liesEn = {
   holdToRead: 'Hold to read your secret',
   youAreHonest: 'You are honest. Whom do you suspect?',
   youLie: (how: string) => `You lie: ${how}.`,
+  alone: 'Make it lie…',
   others: 'Make it lie… (not while this screen is projected)',
   strategies: {
     silent: { name: 'Silent', text: 'Sends nothing to anybody.' },

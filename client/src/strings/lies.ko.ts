@@ -11,6 +11,7 @@ export const liesKo: typeof liesEn = {
   holdToRead: '누르고 있으면 내 비밀이 보입니다',
   youAreHonest: '정직합니다. 누가 의심스러운가요?',
   youLie: (how) => `거짓말쟁이입니다: ${how}`,
+  alone: '거짓말시키기…',
   others: '거짓말 시키기 (화면을 공유 중이면 누르지 마세요)',
   strategies: {
     silent: { name: '침묵', text: '아무에게도 아무것도 보내지 않습니다.' },

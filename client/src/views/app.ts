@@ -99,7 +99,7 @@ export type HandedIn = {
 /** A line that was pasted, and is no answer for this page: whose, why, and which version has written it. */
 type Unread = {
   readonly name: string;
-  readonly because: 'damaged' | 'otherTask' | 'otherVersion' | 'tooMany';
+  readonly because: 'damaged' | 'otherTask' | 'otherName' | 'otherVersion' | 'tooMany';
   readonly version: string;
 };
 

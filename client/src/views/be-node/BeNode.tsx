@@ -49,7 +49,7 @@ export function BeNode({ first, play, showAddress }: NodeRuns) {
           arePages
         />
         <span class="space" />
-        <a class="button" href="?">
+        <a class="button" href="?exercise">
           {text.toExercises}
         </a>
         <div class="preferences">

@@ -39,7 +39,7 @@ export function sayDone(screen: Screen, { action, given: [first, second] }: Done
       return sayStep(screen, first) ?? text.other;
     case 'faults.add':
     case 'faults.set':
-      return sayFault(Array.isArray(first) ? first[0] : first) ?? text.other;
+      return sayFault(screen, Array.isArray(first) ? first[0] : first) ?? text.other;
     case 'broadcast':
     case 'propose':
     case 'submit':
@@ -66,10 +66,13 @@ function sayStep(screen: Screen, step: unknown): string | null {
   return text[how](message, screen.nameOf(from), node);
 }
 
-function sayFault(fault: unknown): string | null {
+function sayFault(screen: Screen, fault: unknown): string | null {
   const kind = fieldOf(fault, 'kind');
   const { marks } = runStrings.value.faults;
-  return kind === 'cut' || kind === 'delay' || kind === 'drop' ? marks[kind] : null;
+  if (kind !== 'cut' && kind !== 'delay' && kind !== 'drop') return null;
+  const ends = [fieldOf(fault, 'from'), fieldOf(fault, 'to')];
+  const names = screen.tabs.filter(({ id }) => ends.includes(id)).map(({ id }) => screen.nameOf(id));
+  return names.length === 0 ? marks[kind] : `${marks[kind]}: ${names.join(', ')}`;
 }
 
 function sayWords(given: unknown): string | null {

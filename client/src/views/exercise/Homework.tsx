@@ -43,7 +43,7 @@ export function Homework() {
         </>
       )}
       <Outcome desk={desk} />
-      {standing === 'reached' && <HandIn lab={desk} />}
+      {standing === 'reached' && <HandIn lab={desk} isOpen />}
     </div>
   );
 }
@@ -59,7 +59,7 @@ function Outcome({ desk }: { readonly desk: HomeworkDesk }) {
   const why = (of: Setback): string => {
     if (of.kind === 'luck') return home.because.luck(name(of.node), name(of.rival));
     if (of.kind === 'leads') return home.because[election](name(of.node));
-    return `${home.because[of.kind](quoted(of.word.text))} ${exercises.lost}`;
+    return `${home.because[of.kind](quoted(of.word.text))} ${home.lost}`;
   };
   // It changes with all that is done.
   if (lab?.exercise === null) void lab.branches.value;

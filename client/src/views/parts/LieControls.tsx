@@ -31,7 +31,7 @@ export function LieControls(props: Props) {
     <div class="lies" ref={ref}>
       <div class="buttons">
         <Button pressed={isOpen} onClick={() => setOpen(!isOpen)}>
-          {isOwn ? text.own : text.others}
+          {isOwn ? text.own : screen.app.lab === null ? text.others : text.alone}
         </Button>
       </div>
       {isOpen && <Choice member={member} off={refusal(screen, member, directs)} />}
