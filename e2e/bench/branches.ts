@@ -116,6 +116,10 @@ async function main(args: readonly string[]): Promise<void> {
       await page.getByRole('button', { name: 'First way' }).click();
     }
     await page.waitForTimeout(lookMs);
+    const session = await context.newCDPSession(page);
+    await session.send('HeapProfiler.collectGarbage');
+    const heap = await session.send('Runtime.getHeapUsage');
+    const megabytes = Math.round((heap.usedSize + heap.backingStorageSize) / 1e6);
     const back = summarise(taken.map(({ backMs }) => backMs));
     const branch = summarise(taken.map(({ branchMs }) => branchMs));
     const reference = summarise([await reload(page)]);
@@ -127,10 +131,12 @@ async function main(args: readonly string[]): Promise<void> {
       line('back to a moment', back),
       line('a branch', branch),
       line('a reload', reference),
-      `the worst branch takes ${(branch.max / reference.max).toFixed(2)} of a reload`,
+      `the worst branch takes ${(branch.max / reference.max).toFixed(2)} of a reload; the page holds ${megabytes} MB`,
     ];
     process.stdout.write(
-      values.json ? `${JSON.stringify({ machine, back, branch, reference })}\n` : `${text.join('\n')}\n`,
+      values.json
+        ? `${JSON.stringify({ machine, back, branch, reference, megabytes })}\n`
+        : `${text.join('\n')}\n`,
     );
   } finally {
     await profile.close();

@@ -20,7 +20,7 @@ export class Followers {
   readonly #begin: () => VirtualClass;
   readonly #options: FollowersOptions;
   #plays: readonly Play[] = [];
-  /** The longest way so far. Their places are parts of it, so a short branch moves none of them. */
+  /** The longest way so far. Their distances are parts of it, so a short branch moves none of them. */
   #longestMs = 0;
 
   constructor(begin: () => VirtualClass, options: FollowersOptions) {
@@ -28,22 +28,22 @@ export class Followers {
     this.#options = options;
   }
 
-  /** Does a piece of the work. False where there is none. */
+  /** Does a piece of the work, where the gap is widest: so the gaps of several that were taken don't grow into one. False where there is none. */
   async comeAfter({ deeds, nowMs }: Course): Promise<boolean> {
-    const placed = new Set<Play>();
-    let behind = this.#onTheWayTo({ deeds, nowMs });
-    for (const placeMs of this.#placesBefore(nowMs)) {
-      const [play, ...others] = behind.filter((each) => each.nowMs <= placeMs);
-      if (play === undefined) this.#beginAnother(placed);
-      else if (play.nowMs < placeMs) await play.follow(deeds, Math.min(placeMs, play.nowMs + atOnceMs));
-      else {
-        placed.add(play);
-        behind = others;
-        continue;
-      }
-      return true;
-    }
-    return false;
+    const { most, gapMinMs } = this.#options;
+    this.#longestMs = Math.max(this.#longestMs, nowMs);
+    const gapMs = Math.max(gapMinMs, this.#longestMs / (most + 1));
+    const behind = this.#onTheWayTo({ deeds, nowMs });
+    // Behind the last one another can begin, while there is room.
+    const gaps = [...behind, ...(behind.length < most ? [null] : [])].map((play, i) => ({
+      play,
+      ms: (behind[i - 1]?.nowMs ?? nowMs) - (play?.nowMs ?? 0),
+    }));
+    const [widest] = gaps.sort((a, b) => b.ms - a.ms);
+    if (widest === undefined || widest.ms < gapMs + atOnceMs) return false;
+    if (widest.play === null) this.#beginAnother(behind);
+    else await widest.play.follow(deeds, widest.play.nowMs + atOnceMs);
+    return true;
   }
 
   /** The nearest one that is on the way to both. It follows no more. */
@@ -58,18 +58,9 @@ export class Followers {
     return this.#plays.filter((play) => play.isOnTheWayTo(course)).sort((a, b) => b.nowMs - a.nowMs);
   }
 
-  /** The latest first. */
-  #placesBefore(nowMs: number): readonly number[] {
-    const { most, gapMinMs } = this.#options;
-    this.#longestMs = Math.max(this.#longestMs, nowMs);
-    const gapMs = Math.max(gapMinMs, this.#longestMs / (most + 1));
-    const length = Math.min(most, Math.floor(nowMs / gapMs));
-    return Array.from({ length }, (_, i) => Math.floor(((length - i) * gapMs) / atOnceMs) * atOnceMs);
-  }
-
-  /** Where there is no room, it takes that of the one without a place that has done the least work. */
-  #beginAnother(placed: ReadonlySet<Play>): void {
-    const [spare] = this.#plays.filter((play) => !placed.has(play)).sort((a, b) => a.nowMs - b.nowMs);
+  /** Where there is no room, it takes that of the one on another way that has done the least work. */
+  #beginAnother(wanted: readonly Play[]): void {
+    const [spare] = this.#plays.filter((play) => !wanted.includes(play)).sort((a, b) => a.nowMs - b.nowMs);
     const isFull = this.#plays.length >= this.#options.most;
     const play = new Play(this.#begin());
     play.skim();

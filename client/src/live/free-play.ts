@@ -11,18 +11,20 @@ import type { Desk } from './homework-desk.js';
 import { inRealTime } from './in-real-time.js';
 import { browserPage } from './page.js';
 
-/** Tabs in all classes that follow together: each takes some megabytes, and a share of the processor. */
-const followingTabs = 100;
+/** Tabs in all classes that follow together, on a laptop and on a phone: each takes some megabytes, and a share of the processor. */
+const followingTabs = { laptop: 100, phone: 40 } as const;
+const narrowPx = 720;
 /** With so many, half a minute of ten is the most that is left to go. */
 const followersMax = 20;
 const followersGapMinMs = 15_000;
 /** To begin a larger class once more takes so long that it would be felt. */
 const followedTabsMax = 12;
-const followEveryMs = 50;
+const followEveryMs = 200;
+const followRestMs = 10;
 /** So long the followers may work at once: longer while nothing on the page moves. */
-const followForMs = { running: 15, still: 35 } as const;
+const followForMs = { running: 4, still: 35 } as const;
 /** A branch is drawn before a follower begins anew in the place of the one that it has taken. */
-const followAfterMs = 1_500;
+const followAfterMs = 500;
 const judgeEveryMs = 100;
 /** Browsers take no more than three addresses a second. */
 const addressEveryMs = 400;
@@ -58,7 +60,8 @@ export class FreePlay {
   ) {
     this.#show = show;
     this.#homework = homework;
-    const most = tabs > followedTabsMax ? 0 : Math.min(followersMax, Math.floor(followingTabs / tabs));
+    const following = followingTabs[innerWidth < narrowPx ? 'phone' : 'laptop'];
+    const most = tabs > followedTabsMax ? 0 : Math.min(followersMax, Math.floor(following / tabs));
     const branches = new Branches(begin, { most, gapMinMs: followersGapMinMs }, onTheWay);
     this.#branches = branches;
     const go = async (going: Promise<void>): Promise<void> => {
@@ -99,12 +102,7 @@ export class FreePlay {
       await this.#app?.pass(ms);
       if (this.#branches.play !== null && this.#branches.play.deeds.length !== this.#deeds) this.#tell();
     });
-    every(followEveryMs, async () => {
-      if (scheduler.now() - this.#shownAtMs < followAfterMs) return;
-      const isStill = this.#branches.play?.quorate.status().paused === true;
-      const untilMs = scheduler.now() + followForMs[isStill ? 'still' : 'running'];
-      while (scheduler.now() < untilMs && (await this.#branches.follow()));
-    });
+    every(followEveryMs, () => this.#haveFollow());
     every(homeworkEveryMs, async () => {
       if (this.#branches.play !== null) this.#homework?.look(this.#branches.play);
     });
@@ -114,6 +112,17 @@ export class FreePlay {
       await this.#branches.play?.quorate.pause();
     });
     every(addressEveryMs, async () => this.#writeAddress());
+  }
+
+  /** Has the followers work, in short turns, for as long as they have something to do. */
+  async #haveFollow(): Promise<void> {
+    const { scheduler } = browserPage;
+    while (scheduler.now() - this.#shownAtMs >= followAfterMs) {
+      const isStill = this.#branches.play?.quorate.status().paused === true;
+      const untilMs = scheduler.now() + followForMs[isStill ? 'still' : 'running'];
+      while (scheduler.now() < untilMs) if (!(await this.#branches.follow())) return;
+      await new Promise<void>((resolve) => scheduler.after(followRestMs, resolve));
+    }
   }
 
   #writeAddress(): void {
