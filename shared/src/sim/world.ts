@@ -25,6 +25,7 @@ import { linkTryMs, specOf, VirtualNode, type VirtualNodeOptions } from './node.
 import type { LinkName } from './partitions.js';
 import { ReadWatch } from './reads.js';
 import { Scheduler } from './scheduler.js';
+import { StoreDigestChecker } from './store-digests.js';
 import { TraceHash } from './trace-hash.js';
 import { transcriptLine } from './transcript.js';
 import { frameText, type TranscriptLog } from './transcript-log.js';
@@ -94,8 +95,7 @@ export class World {
   readonly #durability = new DurabilityWatch();
   readonly #reads: ReadWatch | null;
   readonly #liars: Liars;
-  /** The store's digest at each applied index, as the first node that came there had it. */
-  readonly #digests = new Map<number, string>();
+  readonly #digests = new StoreDigestChecker();
   /** The servers' states, as each last stepped. */
   readonly #states = new Map<NodeId, unknown>();
   /** Who has signed two statements that exclude each other, as some node holds them. */
@@ -370,7 +370,8 @@ export class World {
     for (const effect of this.clientOrder === null ? [] : effects)
       if (effect.type === 'commit') this.clientOrder?.committed(effect.entries);
     const violation =
-      this.#checker.afterStep(node, state, event, effects) ?? this.#compareDigest(node, event);
+      this.#checker.afterStep(node, state, event, effects) ??
+      (this.#liars.has(node) ? null : this.#digests.check(node, event));
     if (violation !== null) this.fell(violation);
     const unread =
       this.#reads?.afterStep(node, event, effects) ??
@@ -384,19 +385,6 @@ export class World {
 
   #isGuest(node: NodeId): boolean {
     return this.#guests.some(({ id }) => id === node);
-  }
-
-  /** Equal entries applied give equal stores, at every index where two nodes stop to tell. */
-  #compareDigest(node: NodeId, event: ProcessEvent<unknown>): Violation | null {
-    // A liar's store is its own affair.
-    if (event.type !== 'executed' || event.isTentative || this.#liars.has(node)) return null;
-    const index = event.outcomes.at(-1)?.index;
-    if (index === undefined) return null;
-    const first = this.#digests.get(index);
-    if (first === undefined) this.#digests.set(index, event.digest);
-    if (first === undefined || first === event.digest) return null;
-    const why = `its store has digest ${event.digest} after entry ${index}, where another had ${first}`;
-    return { rule: 'equal-stores', node, why };
   }
 
   /** Something that must hold does not: the seed ends with the first, unless it is to go on until certain rules fall. */

@@ -8,13 +8,13 @@ import type {
 } from '../../core/index.js';
 import type { Fall } from '../../scenario/index.js';
 import { sentenceOf } from '../sentences.js';
+import { StoreDigestChecker } from '../store-digests.js';
 
 /** Looks on after every step of every server, and remembers the first rule that fell. */
 export class Watch {
   readonly #checker: InvariantChecker<unknown, unknown>;
   readonly #nowMs: () => number;
-  /** The store's digest at each applied index, as the first node that came there had it. */
-  readonly #digests = new Map<number, string>();
+  readonly #digests = new StoreDigestChecker();
   #fall: Fall | null = null;
 
   constructor(protocol: AnyProtocol, voters: readonly NodeId[], options: unknown, nowMs: () => number) {
@@ -33,7 +33,7 @@ export class Watch {
     effects: readonly Effect<unknown>[],
   ): void {
     const violation =
-      this.#checker.afterStep(node, state, event, effects) ?? this.#compareDigest(node, event);
+      this.#checker.afterStep(node, state, event, effects) ?? this.#digests.check(node, event);
     if (violation !== null) this.fell(violation);
   }
 
@@ -45,16 +45,5 @@ export class Watch {
     if (this.#fall !== null) return;
     const sentence = sentenceOf(this.#checker.rules, violation.rule);
     this.#fall = { ...violation, sentence, atMs: this.#nowMs() };
-  }
-
-  #compareDigest(node: NodeId, event: ProcessEvent<unknown>): Violation | null {
-    if (event.type !== 'executed') return null;
-    const index = event.outcomes.at(-1)?.index;
-    if (index === undefined) return null;
-    const first = this.#digests.get(index);
-    if (first === undefined) this.#digests.set(index, event.digest);
-    if (first === undefined || first === event.digest) return null;
-    const why = `its store has digest ${event.digest} after entry ${index}, where another had ${first}`;
-    return { rule: 'equal-stores', node, why };
   }
 }
