@@ -72,4 +72,26 @@ describe('a log for ShiViz', () => {
       expect([...counts.keys()].sort()).toEqual(['Ada_Lovelace', 'Ada_Lovelace_node2', 'node3', 'node4']);
     },
   );
+
+  const gossip = new Map(seeds).get('gossip');
+  if (gossip === undefined) throw new Error('the gossip run is missing');
+
+  it.each(['\n', '\r', '\r\n', '\u2028', '\u2029'])(
+    'escapes the line break %j in a broadcast',
+    (lineBreak) => {
+      const preview = `one${lineBreak}two {three}`;
+      const heard = gossip.heard.map((event) => (event.type === 'delivery' ? { ...event, preview } : event));
+      const lines = toShiViz({ ...gossip, heard });
+      expect(lines.filter((line) => !/^.*$/.test(line))).toEqual([]);
+      expect(lines.join()).toContain('one\\ntwo {three}');
+    },
+  );
+
+  it('gives each node a distinct host name that is safe as an object key', () => {
+    const names = { node1: 'constructor_node2', node2: 'constructor', node3: '__proto__', node4: 'toString' };
+    const clockLines = toShiViz({ ...gossip, names }).filter((_, i) => i > 1 && i % 2 === 1);
+    const hosts = new Set(clockLines.map((line) => line.slice(0, line.indexOf(' '))));
+    expect(hosts.size).toBe(4);
+    expect([...hosts].filter((host) => host in {})).toEqual([]);
+  });
 });

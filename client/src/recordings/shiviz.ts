@@ -2,28 +2,35 @@ import type { NodeId } from '@quorate/shared/core';
 import type { RecordedRun } from './recorded-run.js';
 import { withClocks } from './vector-clocks.js';
 
-/** How the other lines are to be read, an event's text and then its host and clock; and that all are of one run. */
-const firstLines = ['(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})', ''];
+/** ShiViz's header: the expression that parses each event, then an empty delimiter because the log holds one execution. */
+const header = ['(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})', ''];
 
-/** The run as a log that ShiViz draws, line by line. */
+/** Returns the lines of a ShiViz log of the run: for each event its description, then its host and vector clock. */
 export function toShiViz(run: RecordedRun): readonly string[] {
-  const hosts = hostsOf(run);
+  const hosts = hostNames(run);
   const hostOf = (node: NodeId): string => hosts.get(node) ?? node;
   const lines = withClocks(run.heard).flatMap(({ event, text, clock }) => {
     const counts = Object.fromEntries([...clock].map(([other, count]) => [hostOf(other), count]));
-    return [text.replace(/\w+/g, hostOf), `${hostOf(event.node)} ${JSON.stringify(counts)}`];
+    const description = escapeLineBreaks(text.replace(/\w+/g, hostOf));
+    return [description, `${hostOf(event.node)} ${JSON.stringify(counts)}`];
   });
-  return [...firstLines, ...lines];
+  return [...header, ...lines];
 }
 
-/** A name for each node, without white space, that no other has. */
-function hostsOf({ names, heard }: RecordedRun): ReadonlyMap<NodeId, string> {
-  const called = new Map([...heard.map(({ node }) => [node, node] as const), ...Object.entries(names)]);
+/** Escapes every character that `.` does not match in a regular expression. */
+function escapeLineBreaks(text: string): string {
+  return text.replace(/\r\n|[\n\r\u2028\u2029]/g, '\\n');
+}
+
+/** Returns a unique ShiViz host name for each node. */
+function hostNames({ names, heard }: RecordedRun): ReadonlyMap<NodeId, string> {
+  const displayNames = new Map([...heard.map(({ node }) => [node, node] as const), ...Object.entries(names)]);
   const hosts = new Map<NodeId, string>();
   const taken = new Set<string>();
-  for (const [node, name] of called) {
-    const short = name.replace(/\s+/g, '_');
-    const host = taken.has(short) ? `${short}_${node}` : short;
+  for (const [node, name] of displayNames) {
+    let host = name.replace(/\s+/g, '_');
+    // ShiViz uses host names as keys of plain objects, so a name such as `constructor` crashes it.
+    while (host === '' || taken.has(host) || host in Object.prototype) host = `${host}_${node}`;
     taken.add(host);
     hosts.set(node, host);
   }
