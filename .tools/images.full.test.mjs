@@ -1,10 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import process from 'node:process';
+import { runnableProtocols } from '@quorate/shared/facts';
 import { expect, it } from 'vitest';
 import { root } from './process.mjs';
 
-it.each(['best-effort', 'reliable', 'gossip', 'paxos', 'multi-paxos', 'zab', 'raft', 'pbft'])(
+it.each(runnableProtocols())(
   'hosts go on from images in a thousand runs of %s as if nothing had happened',
   (protocol) => {
     const tool = path.join(root, '.tools', 'sim.mjs');

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import process from 'node:process';
+import { runnableProtocols } from '@quorate/shared/facts';
 import { expect, it } from 'vitest';
 import { root } from './process.mjs';
 
@@ -14,14 +15,16 @@ function findsAll(...args) {
   expect(status, `${stdout}\n${stderr}`).toBe(0);
 }
 
-it.each(['raft', 'best-effort', 'reliable', 'gossip'])(
+const withBaseline = ['raft', ...runnableProtocols('broadcast')];
+
+it.each(withBaseline)(
   'finds every mutant of %s, and nothing in ten times as many seeds of the unbroken protocol',
   (protocol) => findsAll('--protocol', protocol),
   3_600_000,
 );
 
 // Thousands of seeds of these are run apart (docs/testing.md).
-it.each(['paxos', 'zab', 'pbft'])(
+it.each(runnableProtocols().filter((name) => !withBaseline.includes(name)))(
   'finds every mutant of %s',
   (protocol) => findsAll('--protocol', protocol, '--no-baseline'),
   3_600_000,

@@ -1,4 +1,6 @@
 import { type BrowserContext, expect } from '@playwright/test';
+import type { ProtocolKind, ProtocolName } from '@quorate/shared/core';
+import { findFacts, runnableProtocols } from '@quorate/shared/facts';
 import { flood } from './support/garbage.js';
 import { HostileTab, recordChannels } from './support/hostile.js';
 import { quiet, test } from './support/live.js';
@@ -43,16 +45,24 @@ const propose: Use = async (count) => {
   expect(choice.value).toBe(0);
 };
 
-// With patience: that the machine has more to do than these tabs is no reason for another leader.
-for (const [protocol, use, options] of [
-  ['raft', writeAndRead, { electionTimeoutMinMs: 3_000, electionTimeoutMaxMs: 6_000, heartbeatMs: 500 }],
-  ['zab', writeAndRead, { tickMs: 250, syncLimit: 20 }],
-  ['pbft', writeAndRead, { viewTimeoutMs: 10_000 }],
-  ['paxos', propose, {}],
-  ['best-effort', tellAll, {}],
-  ['reliable', tellAll, {}],
-  ['gossip', tellAll, {}],
-] as const) {
+const useByKind: Record<ProtocolKind, Use> = { log: writeAndRead, decision: propose, broadcast: tellAll };
+
+// Long timeouts, so that a busy machine does not cause elections.
+const slowElections = { electionTimeoutMinMs: 3_000, electionTimeoutMaxMs: 6_000, heartbeatMs: 500 };
+const optionsByProtocol: Record<ProtocolName, object> = {
+  raft: slowElections,
+  'multi-paxos': slowElections,
+  zab: { tickMs: 250, syncLimit: 20 },
+  pbft: { viewTimeoutMs: 10_000 },
+  paxos: {},
+  'best-effort': {},
+  reliable: {},
+  gossip: {},
+};
+
+for (const protocol of runnableProtocols()) {
+  const use = useByKind[findFacts(protocol)?.kind ?? 'log'];
+  const options = optionsByProtocol[protocol];
   test(`${protocol}: a tab that writes garbage for a minute stops nobody @full`, async () => {
     // Only PBFT bears a voter that lies; elsewhere she takes part without a vote.
     const tabs = protocol === 'pbft' ? [...honest, eve.tab] : honest;

@@ -1,18 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { runnableProtocols } from '../src/facts.js';
 import { findProtocol } from '../src/registry.js';
 
-/** Where each protocol's README is. */
-const folders = [
-  ['paxos', 'consensus/paxos'],
-  ['multi-paxos', 'consensus/multi-paxos'],
-  ['raft', 'consensus/raft'],
-  ['zab', 'consensus/zab'],
-  ['pbft', 'consensus/pbft'],
-  ['best-effort', 'broadcast/best-effort'],
-  ['reliable', 'broadcast/reliable'],
-  ['gossip', 'broadcast/gossip'],
-] as const;
+const folders = runnableProtocols().map(
+  (name) =>
+    [name, `${findProtocol(name)?.kind === 'broadcast' ? 'broadcast' : 'consensus'}/${name}`] as const,
+);
 
 describe.each(folders)('the README of %s', (protocolName, folder) => {
   const protocol = findProtocol(protocolName);

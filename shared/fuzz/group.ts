@@ -32,6 +32,7 @@ const heldMax = 60_000;
 /** Less than a live node keeps, so that all is full early: what grows after that has no bound. */
 const smallOptions: { readonly [protocol: string]: object } = {
   raft: { snapshotEveryEntries: 32, snapshotTrailingEntries: 16 },
+  'multi-paxos': { snapshotEverySlots: 32, snapshotTrailingSlots: 16 },
   zab: { snapshotEveryTransactions: 32, snapshotTrailingTransactions: 16 },
   pbft: { checkpointInterval: 16, window: 32 },
   reliable: { storeMax: 256 },

@@ -1,23 +1,20 @@
+import { findFacts, runnableProtocols } from '../src/facts.js';
 import { fuzzCodec } from './codec.js';
 import { type Flood, FloodedGroup } from './group.js';
 import type { Outcome } from './outcome.js';
 
-/** How each group of four is flooded. Only PBFT bears lies. */
-const floods: ReadonlyMap<string, readonly [protocol: string, flood: Flood]> = new Map([
-  ['raft', ['raft', 'bytes']],
-  ['raft-lies', ['raft', 'lies']],
-  ['multi-paxos', ['multi-paxos', 'bytes']],
-  ['multi-paxos-lies', ['multi-paxos', 'lies']],
-  ['zab', ['zab', 'bytes']],
-  ['zab-lies', ['zab', 'lies']],
-  ['paxos', ['paxos', 'bytes']],
-  ['paxos-lies', ['paxos', 'lies']],
-  ['pbft', ['pbft', 'lies-borne']],
-  ['reliable', ['reliable', 'bytes']],
-  ['reliable-lies', ['reliable', 'lies']],
-  ['gossip', ['gossip', 'bytes']],
-  ['gossip-lies', ['gossip', 'lies']],
-]);
+type Target = readonly [name: string, target: readonly [protocol: string, flood: Flood]];
+
+/** A protocol that tolerates Byzantine nodes has one target; any other has one for malformed and one for forged messages. */
+function targetsOf(protocol: string): readonly Target[] {
+  if (findFacts(protocol)?.bears.liars !== undefined) return [[protocol, [protocol, 'lies-borne']]];
+  return [
+    [protocol, [protocol, 'bytes']],
+    [`${protocol}-lies`, [protocol, 'lies']],
+  ];
+}
+
+const floods = new Map(runnableProtocols().flatMap(targetsOf));
 
 /** The codec with its frames, and groups of four voters whose fourth floods the others. */
 export const targets: readonly string[] = ['codec', ...floods.keys()];

@@ -4,7 +4,7 @@ import { paxosFacts } from './consensus/paxos/index.js';
 import { pbftFacts } from './consensus/pbft/index.js';
 import { raftFacts } from './consensus/raft/index.js';
 import { zabFacts } from './consensus/zab/index.js';
-import type { AnyFacts, ProtocolName } from './core/index.js';
+import type { AnyFacts, ProtocolKind, ProtocolName } from './core/index.js';
 
 /** Of the protocols in the registry, in its order. */
 const facts: readonly AnyFacts[] = [
@@ -23,7 +23,7 @@ export function findFacts(name: string): AnyFacts | null {
   return facts.find((each) => each.name === name) ?? null;
 }
 
-/** Names that `findFacts` knows. */
-export function runnableProtocols(): readonly ProtocolName[] {
-  return facts.map(({ name }) => name);
+/** Returns the names of all registered protocols, or only of those of the given kind. */
+export function runnableProtocols(kind?: ProtocolKind): readonly ProtocolName[] {
+  return facts.filter((each) => kind === undefined || each.kind === kind).map(({ name }) => name);
 }

@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals';
+import { runnableProtocols } from '@quorate/shared/facts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { virtualClass } from '../solo/virtual-class.js';
 import { settle } from '../views/branches/pressed-message.js';
@@ -168,7 +169,7 @@ test('a message of the past is lost in a branch, which says that nothing has com
   });
 });
 
-test.each(['raft', 'multi-paxos', 'zab', 'pbft'] as const)(
+test.each(runnableProtocols('log'))(
   '%s runs on until a word is decided, and then until the next',
   async (protocol) => {
     const { now, pass } = await entered(4);

@@ -1,3 +1,4 @@
+import { runnableProtocols } from '@quorate/shared/facts';
 import { expect, test } from 'vitest';
 import { sayNumbered } from '../views/parts/say-numbered.js';
 import { virtualClass } from './virtual-class.js';
@@ -31,13 +32,13 @@ async function ordersUnder(protocol: string): Promise<number> {
   return new Set(tabs.map((tab) => heard(tab).join())).size;
 }
 
-test.each(['raft', 'multi-paxos', 'zab', 'pbft'])(
+test.each(runnableProtocols('log'))(
   '%s delivers numbered orders in one order everywhere',
   async (protocol) => {
     expect(await ordersUnder(protocol)).toBe(1);
   },
 );
 
-test.each(['best-effort', 'reliable', 'gossip'])('%s does not', async (protocol) => {
+test.each(runnableProtocols('broadcast'))('%s does not', async (protocol) => {
   expect(await ordersUnder(protocol)).toBeGreaterThan(1);
 });

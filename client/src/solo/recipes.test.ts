@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { runnableProtocols } from '@quorate/shared/facts';
 import { describe, expect, test } from 'vitest';
 import type { CommandResult, QuorateApi } from '../api/types.js';
 import { Queue } from '../views/model/queue.js';
@@ -50,7 +51,7 @@ async function classOf(protocol: string, seed: number): Promise<VirtualClass> {
 }
 
 /** Raft's client and PBFT's are two; the other protocols share the first, and run in the full tests. */
-const protocols = ['raft', 'pbft', ...(process.env['QUORATE_FULL'] === '1' ? ['multi-paxos', 'zab'] : [])];
+const protocols = process.env['QUORATE_FULL'] === '1' ? runnableProtocols('log') : ['raft', 'pbft'];
 
 describe.each(protocols)('under %s', (protocol) => {
   test('a lock has one holder at a time, in the order of asking, and is free once its holder is closed, who led', async () => {

@@ -1,11 +1,12 @@
 import type { NodeId } from '@quorate/shared/core';
+import { runnableProtocols } from '@quorate/shared/facts';
 import { expect, test } from 'vitest';
 import { type BroadcastHeadline, broadcastHeadline, isLeftHalfWay } from './broadcast.js';
 import { type Truth, tellSeeds } from './testing/simulated.js';
 
 const isFull = process.env['QUORATE_FULL'] === '1';
 
-test.each(['best-effort', 'reliable', 'gossip'])(
+test.each(runnableProtocols('broadcast'))(
   '%s: each headline holds, as long as it stands, against what the nodes themselves are',
   (name) => {
     const told = new Set<string>();

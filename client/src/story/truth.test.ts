@@ -1,4 +1,5 @@
 import { majority, type NodeId, type Observation } from '@quorate/shared/core';
+import { runnableProtocols } from '@quorate/shared/facts';
 import { expect, test } from 'vitest';
 import { type Headline, headlineOf } from './headline.js';
 import { type History, historyOf } from './history.js';
@@ -9,7 +10,7 @@ import { hasWord, type Word } from './word.js';
 
 const isFull = process.env['QUORATE_FULL'] === '1';
 
-test.each(['raft', 'multi-paxos', 'zab', 'pbft'])(
+test.each(runnableProtocols('log'))(
   '%s: each headline, the story so far and what was written hold, as long as they stand, against what the nodes themselves are',
   (name) => {
     const told = new Set<string>();

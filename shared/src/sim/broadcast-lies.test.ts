@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { ReportJudge } from '../check/index.js';
 import { type AnyProtocol, instancesAt } from '../core/index.js';
 import { Contradictions } from '../evidence/index.js';
+import { runnableProtocols } from '../facts.js';
 import type { Strategy } from '../faults/index.js';
 import { findProtocol } from '../registry.js';
 import { encodeValue } from '../wire/index.js';
@@ -40,7 +41,7 @@ function told(name: string, strategy: Strategy) {
   };
 }
 
-describe.each(['best-effort', 'reliable', 'gossip'])('%s broadcast', (name) => {
+describe.each(runnableProtocols('broadcast'))('%s broadcast', (name) => {
   test('an origin that equivocates makes honest nodes deliver two contents under one name, and is found out', () => {
     const { texts, failures, broken, evidence } = told(name, 'equivocating');
     expect(texts[0]).toEqual(['meet at 5']);

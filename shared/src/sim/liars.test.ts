@@ -1,6 +1,7 @@
 import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import type { AnyProtocol } from '../core/index.js';
+import { runnableProtocols } from '../facts.js';
 import { strategies } from '../faults/index.js';
 import { findProtocol } from '../registry.js';
 import { detectorAlone } from './detector/alone.js';
@@ -153,7 +154,7 @@ describe('a protocol that bears no liar', () => {
     expect(report).toMatchObject({ verdict: 'too-many-liars', rule: 'one-value-chosen' });
   });
 
-  test.each(['raft', 'zab', 'paxos', 'best-effort', 'reliable', 'gossip'])(
+  test.each(runnableProtocols().filter((name) => known(name).bears.liars === undefined))(
     '%s: no seed draws one',
     (name) => {
       for (const seed of seeds) {

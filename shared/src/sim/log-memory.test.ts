@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { runnableProtocols } from '../facts.js';
 import type { StoredImage } from '../host/index.js';
 import { findProtocol } from '../registry.js';
 import { perfectNetwork } from './network.js';
@@ -7,7 +8,8 @@ import { nodeIds, simulatedRun, World } from './world.js';
 const commandBytes = 250 * 1024;
 const commands = 100;
 
-test.each(['raft', 'zab'])(
+// PBFT bounds its log by the watermarks instead.
+test.each(runnableProtocols('log').filter((name) => name !== 'pbft'))(
   '%s: no node keeps more of its log than some megabytes, however large the commands are',
   (name) => {
     const protocol = findProtocol(name);

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type AnyProtocol, type NodeId, seedRandom } from '../core/index.js';
+import { runnableProtocols } from '../facts.js';
 import { findProtocol } from '../registry.js';
 import { LogTrial } from './log-trial.js';
 import { Lull } from './lull.js';
@@ -79,7 +80,7 @@ describe('a lull', () => {
     expect(oneWay).toBeGreaterThan(0);
   });
 
-  test.each(['raft', 'zab', 'pbft'])(
+  test.each(runnableProtocols('log'))(
     '%s: ends once all of them have been answered, and all cuts with it',
     (name) => {
       const { world, run } = begin(known(name), 3, ['node4'], true);

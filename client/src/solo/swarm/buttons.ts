@@ -1,4 +1,5 @@
 import { nextChance, nextFloat, nextInt, pick, type RandomState } from '@quorate/shared/core';
+import { findFacts, runnableProtocols } from '@quorate/shared/facts';
 import { strategies } from '@quorate/shared/faults';
 import type { Fault, QuorateApi } from '../../api/types.js';
 import type { VirtualTab } from '../virtual-tab.js';
@@ -60,9 +61,10 @@ export function transfer(hand: Pick<Hand, 'tabs' | 'random'>): Press {
 
 /** Uses the cluster: gives it a value to store, to decide on or to deliver to all, by the protocol. */
 function use({ serial }: Hand, protocol: string | undefined): Press {
-  if (protocol === 'paxos')
+  const kind = findFacts(protocol ?? '')?.kind;
+  if (kind === 'decision')
     return { text: 'propose', needs: 'anybody', call: (quorate) => quorate.propose(serial) };
-  if (protocol === 'gossip' || protocol === 'reliable')
+  if (kind === 'broadcast')
     return { text: 'broadcast', needs: 'anybody', call: (quorate) => quorate.broadcast(serial) };
   const path = `/put/${serial}`;
   return {
@@ -91,7 +93,8 @@ export const otherVoters = 'other voters';
 
 type Button = readonly [weight: number, press: (hand: Hand) => Press];
 
-const protocols = ['raft', 'raft', 'raft', 'zab', 'pbft', 'paxos', 'gossip', 'reliable'] as const;
+/** Every protocol. Raft has extra weight because only it supports membership changes and leadership transfer. */
+const protocols = [...runnableProtocols(), 'raft', 'raft'] as const;
 
 function someone({ tabs, random }: Hand): VirtualTab {
   return pick(random, tabs);

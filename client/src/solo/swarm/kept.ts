@@ -1,3 +1,4 @@
+import { findFacts } from '@quorate/shared/facts';
 import type { RoomDocument } from '../../room/index.js';
 import type { VirtualTab } from '../virtual-tab.js';
 import { otherVoters } from './buttons.js';
@@ -53,7 +54,7 @@ export function readable(
   const sound = runs.filter(({ id, running, paused, faults, servers, voters, protocol }) => {
     // Faults that nobody is left to end may keep a majority apart.
     if (!running || paused || faults.length > 0) return false;
-    if (protocol !== 'raft' && protocol !== 'zab' && protocol !== 'pbft') return false;
+    if (findFacts(protocol)?.kind !== 'log') return false;
     const inRun = presses.all.filter(({ run }) => run === id);
     // Once somebody has asked for other voters, it may take any of them.
     const isChanged = inRun.some(({ text }) => text === otherVoters);

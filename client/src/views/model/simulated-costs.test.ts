@@ -1,3 +1,4 @@
+import { runnableProtocols } from '@quorate/shared/facts';
 import { measureCost } from '@quorate/shared/sim';
 import { describe, expect, test } from 'vitest';
 import { simulatedCost } from './simulated-costs.js';
@@ -5,7 +6,7 @@ import { simulatedCost } from './simulated-costs.js';
 /** Numbers grow longer while a cluster runs. */
 const bytesOffMax = 0.03;
 
-describe.each(['raft', 'multi-paxos', 'zab', 'pbft'])(
+describe.each(runnableProtocols('log'))(
   'what is said of the simulator and %s is what it counts',
   (protocol) => {
     test.each([

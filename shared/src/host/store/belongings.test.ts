@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { leaderAmong, type NodeId, type Notice } from '../../core/index.js';
+import { runnableProtocols } from '../../facts.js';
 import { findProtocol } from '../../registry.js';
 import { oracle } from '../../sim/oracle.js';
 import { Lab, type LabNode, labRun } from '../../sim/testing/index.js';
@@ -96,7 +97,7 @@ class Group {
 
 const fired = (watch: number, index: number): Notice => ({ kind: 'fired', watch, index });
 
-describe.each(['raft', 'multi-paxos', 'zab', 'pbft'])('under %s', (name) => {
+describe.each(runnableProtocols('log'))('under %s', (name) => {
   it('an ephemeral entry stays while its owner is there, and goes with it', () => {
     const group = new Group(name);
     group.own(group.guest, '/members/guest');

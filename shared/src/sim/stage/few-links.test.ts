@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { nextChance, nextInt, pick, seedRandom } from '../../core/index.js';
+import { runnableProtocols } from '../../facts.js';
 import { parseScript, play } from '../../scenario/index.js';
 import { VirtualStage } from './virtual-stage.js';
 
@@ -50,7 +51,8 @@ const commits = ['put /x 1 at leader as write', 'run until write answered within
 /** Drawn graphs: the last three left ZAB without a leader for seconds while votes went by hearsay. */
 const seeds = [1, 2, 3, 4, 5, 22, 41, 43];
 
-describe.each(['raft', 'zab'])(
+// PBFT needs a larger quorum than these graphs leave.
+describe.each(runnableProtocols('log').filter((name) => name !== 'pbft'))(
   '%s: a quorum that has all links among itself has a leader, and commits',
   (protocol) => {
     test('whichever links of four nodes are cut when they start', async () => {

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
+import { runnableProtocols } from '../../facts.js';
 import { messagesOnPaper } from './cost.js';
 import { measureLoad } from './load-cost.js';
 
-test.each([
-  ['raft', 5],
-  ['multi-paxos', 5],
-  ['zab', 5],
-  ['pbft', 4],
-])('a hundred commands of %s at once share messages and writes', async (protocol, nodes) => {
-  const { messages, writes } = await measureLoad(protocol, nodes, 100);
-  expect(messages).toBeLessThan(messagesOnPaper[protocol]?.(nodes) ?? 0);
-  expect(writes).toBeLessThan(nodes);
-});
+test.each(runnableProtocols('log'))(
+  'a hundred commands of %s at once share messages and writes',
+  async (protocol) => {
+    const nodes = protocol === 'pbft' ? 4 : 5;
+    const { messages, writes } = await measureLoad(protocol, nodes, 100);
+    expect(messages).toBeLessThan(messagesOnPaper[protocol]?.(nodes) ?? 0);
+    expect(writes).toBeLessThan(nodes);
+  },
+);

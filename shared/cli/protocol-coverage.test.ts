@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { targets } from '../fuzz/index.js';
+import { protocolsWithMutants } from '../mutants/lists.js';
+import { protocolNames } from '../src/core/index.js';
+import { runnableProtocols } from '../src/facts.js';
+import { findProtocol } from '../src/registry.js';
+import { planSwarm } from './swarm-plan.js';
+
+const registered = protocolNames.filter((name) => findProtocol(name) !== null);
+
+test('every protocol name is registered', () => {
+  expect(registered).toEqual(protocolNames);
+});
+
+test.each<[string, readonly string[]]>([
+  ['the list from which tests and the lobby derive theirs', runnableProtocols()],
+  ['the swarm', planSwarm(0.001).map(({ protocol }) => protocol)],
+  ['the fuzzer', targets],
+  ['the mutant catalogue', protocolsWithMutants()],
+])('%s covers every registered protocol', (_name, covered) => {
+  expect(registered.filter((name) => !covered.includes(name))).toEqual([]);
+});
