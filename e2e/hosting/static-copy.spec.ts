@@ -11,7 +11,7 @@ import { startServer } from '../support/server.js';
 import { agreed, entered, meshed, openTab, startRaft } from '../support/tabs.js';
 
 type Copy = {
-  /** Of a web server that knows nothing of Quorate, and is no neighbour of the signaling server's. */
+  /** Of a web server that knows nothing of Quorate. */
   readonly origin: string;
   readonly url: string;
   configure(text: string): Promise<void>;

@@ -1,6 +1,5 @@
 import { type Refusal, signalingVersion } from '@quorate/shared/wire';
 import type { Reason } from './bounds/refusals.js';
-import { isNeighbour } from './neighbours.js';
 
 /** The origin of a URL as browsers write it, or undefined for what is none. */
 export function parseOrigin(text: string): string | undefined {
@@ -21,9 +20,7 @@ export function refuseOrigin(
   if (origin === undefined) return undefined;
   const parsed = parseOrigin(origin);
   const isOwn = parsed !== undefined && new URL(parsed).host === host?.toLowerCase();
-  const isWelcome =
-    parsed !== undefined && (allowed.includes(parsed) || isNeighbour(new URL(parsed).hostname));
-  if (isOwn || isWelcome) return undefined;
+  if (isOwn || (parsed !== undefined && allowed.includes(parsed))) return undefined;
   const message = 'This origin may not connect. Start the server with --origin to allow it.';
   return { code: 'foreign-origin', message, origin: parsed };
 }

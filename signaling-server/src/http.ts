@@ -19,16 +19,15 @@ export type HttpParts = {
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 
-// 'self' does not cover WebSocket in every browser, and a script that styles an element through an attribute needs
-// inline styles. No COOP or COEP: they would take the page away from teachers who embed it, for nothing that we use.
+// A script that styles an element through an attribute needs inline styles.
+// No COOP or COEP: they would take the page away from teachers who embed it, for nothing that we use.
 const securityHeaders = {
   'Content-Security-Policy': [
     "default-src 'self'",
     // A page keeps its worker's scripts in memory, for when its server has gone.
     "script-src 'self' blob:",
     "worker-src 'self' blob:",
-    // A room may move to another server.
-    "connect-src 'self' ws: wss: http: https:",
+    "connect-src 'self'",
     "img-src 'self' data: blob:",
     "font-src 'self' data:",
     "style-src 'self' 'unsafe-inline'",
@@ -64,8 +63,6 @@ function staticHandler(staticDir: string | undefined): Handler {
       // The build puts a hash of the content into the names below assets/, and nowhere else.
       const cache = pathname.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache';
       response.setHeader('Cache-Control', cache);
-      // A page that has moved here makes of it what is taken home.
-      if (pathname.startsWith('/file/')) response.setHeader('Access-Control-Allow-Origin', '*');
     },
   });
   return (request, response) => serve(request, response, () => sendUnknown(request, response));
@@ -111,8 +108,10 @@ export function createHttpHandler({
         home,
       };
       const refusal = refusePage(request);
-      // A page that is refused may read that, and so can say what to do.
-      response.setHeader('Access-Control-Allow-Origin', '*');
+      // A rejected origin can read only the 403, which lets a static copy tell its administrator about --origin.
+      const { origin } = request.headers;
+      if (origin !== undefined)
+        response.setHeader('Access-Control-Allow-Origin', refusal === undefined ? origin : '*');
       if (refusal === undefined) sendJson(response, config);
       else sendText(response, 403, refusal);
     } else {

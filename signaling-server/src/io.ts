@@ -40,8 +40,7 @@ export function createIo(
     pingTimeout: 8_000,
     // Names the session where a balancer can read it (deploy/haproxy.cfg).
     cookie: isBalanced,
-    // Who may connect is decided below, for WebSocket and long polling alike.
-    cors: { origin: true },
+    ...(origins.length > 0 ? { cors: { origin: [...origins] } } : {}),
     allowRequest: (request, decide) => {
       const { address, host } = callerOf(request);
       const reason =

@@ -227,7 +227,7 @@ export function createCommand(staticDefault: string): Command {
         'also accept pages from this origin, such as a static copy; may be repeated',
       )
         .argParser(parseOriginOption)
-        .default([], "the server's own, and addresses of the local network"),
+        .default([], "the server's own"),
     )
     .addOption(
       new Option(

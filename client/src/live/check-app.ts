@@ -48,6 +48,6 @@ function keepScreenOn() {
 /** Resolves once the connection knows where to go. */
 async function findPlaces(signaling: Signaling): Promise<Places> {
   const { address, config } = await findServer(new URL('..', window.location.href));
-  signaling.moveTo(address);
+  signaling.setUrl(address);
   return placesOf(window.location.href, address, config?.lanAddresses ?? []);
 }

@@ -25,7 +25,7 @@ import {
   type RoomVersion,
 } from '../room/index.js';
 import { strings } from '../strings/index.js';
-import type { App, HomeOptions, HomeTexts, KeptName, Notice, Problem, SavedHome } from '../views/index.js';
+import type { App, KeptName, Notice, Problem } from '../views/index.js';
 import { fullMeshOf, parseAddress, searchOf } from './address.js';
 import { browserName } from './browser-name.js';
 import { asQuorateError, checkCode, checkHostKey } from './checks.js';
@@ -75,7 +75,7 @@ function createLab({ identity, origin }: Claim, listener: LabListener, server: P
     fence: { generation },
     returning: origin === 'returning',
     listener,
-    createWorker: (events) => startWorker(events, server.isFirstAway),
+    createWorker: (events) => startWorker(events, server.isOffline),
     ...browserPage,
   });
 }
@@ -103,8 +103,8 @@ export class LiveApp extends RoomSignals implements App {
   readonly reopened: Signal<number | null> = signal(null);
   readonly #storage = new RoomStorage();
   readonly #signaling = new Signaling();
-  readonly server = new PageServer(this.#signaling);
-  readonly addresses = this.server.pages;
+  readonly #server = new PageServer(this.#signaling);
+  readonly addresses = this.#server.pages;
   #watching = false;
   #claimed: Claim | null = null;
   #room: Room | null = null;
@@ -172,16 +172,12 @@ export class LiveApp extends RoomSignals implements App {
   async openNew(): Promise<void> {
     const name = this.#claimed?.identity.name ?? '';
     await this.#leaveRoom();
-    window.location.assign(`${this.server.front.value}?${new URLSearchParams({ host: '1', name })}`);
+    window.location.assign(`?${new URLSearchParams({ host: '1', name })}`);
   }
 
   async leave(): Promise<void> {
     await this.#leaveRoom();
-    window.location.assign(this.server.front.value);
-  }
-
-  override takeHome(texts: HomeTexts, options?: HomeOptions): Promise<SavedHome> {
-    return super.takeHome(texts, options, new URL(this.server.front.value, location.href));
+    window.location.assign('./');
   }
 
   async #leaveRoom(): Promise<void> {
@@ -194,7 +190,7 @@ export class LiveApp extends RoomSignals implements App {
     this.problem.value = null;
     this.page.value = 'joining';
     try {
-      await this.server.found;
+      await this.#server.found;
       await way();
       this.progress.value = null;
       // It may be over before it has begun: the first tab met tells that the room has ended.
@@ -299,7 +295,7 @@ export class LiveApp extends RoomSignals implements App {
       signer: watching ? null : signer,
       lies: kept.lies,
       answers: kept.answers,
-      createLab: claim === null ? null : (listener) => createLab(claim, listener, this.server),
+      createLab: claim === null ? null : (listener) => createLab(claim, listener, this.#server),
       introduce: (wanted) => {
         if (wanted) this.#signaling.resume();
         else this.#signaling.pause();
@@ -366,7 +362,6 @@ export class LiveApp extends RoomSignals implements App {
       console.warn(`The server: ${error.message}`);
     });
     room.setServer(this.#signaling.state);
-    this.server.follow(room);
     this.follow(room);
     // The server may go at any time, and take the page's files along.
     if (room.lab !== null) keepWorker();

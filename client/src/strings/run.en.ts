@@ -12,7 +12,6 @@ import { animalsEn, homeEn } from './home.en.js';
 import { islandsEn } from './islands.en.js';
 import { broadcastDetailEn, chatEn, deliveriesEn, notShownEn, panelsEn, recordEn, stepEn } from './lab.en.js';
 import { liesEn } from './lies.en.js';
-import { movingEn } from './moving.en.js';
 import { and } from './names.en.js';
 import { overlayEn } from './overlay.en.js';
 import { ballotsEn, proposeEn } from './paxos.en.js';
@@ -62,7 +61,12 @@ export const runEn = {
   safety: safetyEn,
   apart: apartEn,
   gone: goneEn,
-  moving: movingEn,
+  serverOffline: {
+    connected:
+      'The server is offline. Connected tabs keep running: leave this tab open and do not reload it.',
+    isolated:
+      'The server is offline, and this tab cannot reach the others without it. Leave it open: it reconnects when the server is back.',
+  },
   unproven: unprovenEn,
   rules: rulesEn,
   chat: chatEn,

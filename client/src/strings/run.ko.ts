@@ -13,7 +13,6 @@ import { islandsKo } from './islands.ko.js';
 import { josa } from './josa.js';
 import { broadcastDetailKo, chatKo, deliveriesKo, notShownKo, panelsKo, recordKo, stepKo } from './lab.ko.js';
 import { liesKo } from './lies.ko.js';
-import { movingKo } from './moving.ko.js';
 import { and } from './names.ko.js';
 import { overlayKo } from './overlay.ko.js';
 import { ballotsKo, proposeKo } from './paxos.ko.js';
@@ -64,7 +63,12 @@ export const runKo: RunStrings = {
   safety: safetyKo,
   apart: apartKo,
   gone: goneKo,
-  moving: movingKo,
+  serverOffline: {
+    connected:
+      '서버가 응답하지 않습니다. 서로 연결된 탭은 계속 동작하니, 이 탭을 닫거나 새로고침하지 마세요.',
+    isolated:
+      '서버가 응답하지 않아 다른 탭과 연결할 수 없습니다. 탭을 열어 두면 서버가 복구될 때 다시 연결됩니다.',
+  },
   unproven: unprovenKo,
   rules: rulesKo,
   chat: chatKo,

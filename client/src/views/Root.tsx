@@ -6,7 +6,6 @@ import { Front } from './front/Front.js';
 import { keepAwake } from './keep-awake.js';
 import { Lobby } from './lobby/Lobby.js';
 import { Button } from './parts/Button.js';
-import { frontOf } from './parts/invite.js';
 import { Overlay } from './parts/Overlay.js';
 import { Reopened } from './parts/Reopened.js';
 import { Preferences, TopBar } from './parts/TopBar.js';
@@ -167,9 +166,8 @@ function ProblemPage() {
   const isOver = problem?.code === 'ended';
   const name = isOver ? new URLSearchParams(location.search).get('name') : null;
   const isOut = problem?.code === 'removed';
-  const front = frontOf(app);
   // A class of one's own has no time any more once it has ended.
-  const isLiveEnd = isOver && app.server !== undefined;
+  const isLiveEnd = isOver && app.lab === null;
   useEffect(() => {
     if (isLiveEnd) loadRunScreens(app.room);
   }, [isLiveEnd]);
@@ -187,18 +185,18 @@ function ProblemPage() {
       )}
       <div class="buttons">
         {name !== null && (
-          <a class="button" href={`${front}?${new URLSearchParams({ host: '1', name })}`}>
+          <a class="button" href={`?${new URLSearchParams({ host: '1', name })}`}>
             {text.problem.openNew}
           </a>
         )}
         {isOut && (
-          <a class="button main" href={`${front}${location.search}`}>
+          <a class="button main" href={`./${location.search}`}>
             {text.problem.retry}
           </a>
         )}
         <a
           class={!isOver && !isOut ? 'button main' : 'button'}
-          href={asked === null ? front : `${front}?room=${encodeURIComponent(asked)}`}
+          href={asked === null ? './' : `?room=${encodeURIComponent(asked)}`}
         >
           {text.problem.again}
         </a>

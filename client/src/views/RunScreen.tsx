@@ -24,7 +24,7 @@ export function loadRunScreens(room: App['room']): void {
   );
 }
 
-/** What a tab may want only after its server has gone: another language, or the QR code of another server. */
+/** Preloads the chunks that a tab may first need after the server has gone offline. */
 function loadTheRest(): void {
   Promise.all([loadKorean(), import('./parts/qr-drawing.js')]).catch((cause: unknown) =>
     console.warn('Some parts of the page could not be loaded:', cause),

@@ -41,25 +41,6 @@ export type Problem = {
  */
 export type Notice = 'no-links' | 'disk-shut' | 'not-kept' | 'mixed-versions' | 'packet-too-large';
 
-/** Why a page can't meet at a server: nothing of Quorate answers there; the page came by https; the server takes no pages from where this one came. */
-export type ServerTrouble = 'silent' | 'needs-https' | 'foreign-origin' | 'other-version';
-
-/** Why nobody was moved to the address that somebody has typed. */
-export type MoveRefusal = { readonly why: ServerTrouble | 'no-address'; readonly address: string };
-
-/** Where the room has moved to, and how this tab stands to it: it came along, its page came from there, or it can't get there. */
-export type Moved = { readonly address: string; readonly tab: 'followed' | 'opened-there' | ServerTrouble };
-
-/** A room's way from one signaling server to another. */
-export interface Moving {
-  /** Null where it is where it began. */
-  readonly moved: ReadonlySignal<Moved | null>;
-  /** Where a link of this page to the front page leads: once it has moved, to the new server's. Ends in a slash. */
-  readonly front: ReadonlySignal<string>;
-  /** Moves this tab to the server at an address that somebody has typed, and as host or co-host all others, too. */
-  moveTo(typed: string): Promise<MoveRefusal | null>;
-}
-
 /** An exercise of a class of one, as far as it has come. Names are those of its texts. */
 export type Exercising = {
   readonly name: string;
@@ -265,8 +246,6 @@ export interface App {
   readonly evidence: ReadonlySignal<readonly Evidence[]>;
   /** Where others get the page, best first: `http://192.168.1.20:3000`, `https://school.example/quorate/`. */
   readonly addresses: ReadonlySignal<readonly string[]>;
-  /** Absent where the page needs no server. */
-  readonly server?: Moving;
   /** The tab that asked where it is, and how often it has; the Stages flash its disc. */
   readonly flashed: ReadonlySignal<{ readonly node: string; readonly serial: number } | null>;
   readonly quorate: QuorateApi;

@@ -12,13 +12,9 @@ export type {
   HomeTexts,
   HomeworkDesk,
   KeptName,
-  Moved,
-  MoveRefusal,
-  Moving,
   Notice,
   Problem,
   SavedHome,
-  ServerTrouble,
   SoloLab,
   StoodStill,
 } from './app.js';

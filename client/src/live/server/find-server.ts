@@ -1,7 +1,6 @@
 import { type ServerConfig, ServerConfigSchema, signalingVersion } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
-import type { ServerTrouble } from '../../views/index.js';
 
 /** A signaling server, as a page knows it. */
 export type Server = {
@@ -20,7 +19,7 @@ const CopyConfigSchema = v.object({ server: v.string() });
 const answerWithinMs = 8_000;
 
 /** The origin of an http or https address; null for anything else. */
-export function originOf(address: string): string | null {
+function originOf(address: string): string | null {
   try {
     const { protocol, origin } = new URL(address);
     return protocol === 'http:' || protocol === 'https:' ? origin : null;
@@ -47,13 +46,10 @@ function serverAt(address: string, config: ServerConfig | null): Server {
   return { address, pages: others.length > 0 ? others : [address], config };
 }
 
-/** Whether this is one of the server's addresses. */
-export function isAt(server: Server | null, address: string): boolean {
-  return server?.address === address || (server?.config?.lanAddresses.includes(address) ?? false);
-}
-
 /** Asks the server at this origin whether this page can meet at it; answers with it, or with why not. */
-export async function askServer(address: string): Promise<Server | ServerTrouble> {
+async function askServer(
+  address: string,
+): Promise<Server | 'silent' | 'needs-https' | 'foreign-origin' | 'other-version'> {
   // Browsers would block it.
   if (location.protocol === 'https:' && address.startsWith('http:')) return 'needs-https';
   const answer = await fetchJson(new URL('/config.json', address));

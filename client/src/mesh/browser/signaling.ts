@@ -216,15 +216,11 @@ export class Signaling {
     };
   }
 
-  /** From now on this is the connection to another server. A seat is asked for there, as at a server that has lost its memory. */
-  moveTo(url: string): void {
-    clearTimeout(this.#retryTimer);
-    this.#socket.off();
-    this.#disconnect();
+  /** Sets the server's URL. Call it before `open` or `join`. */
+  setUrl(url: string): void {
     this.#socket = createSocket(url);
     this.#listenToConnection();
     this.#listenToRoom();
-    if (this.#seat && !this.#isPaused) this.#socket.connect();
   }
 
   /** Packets to and from other members. Without a seat at the server they are lost. */

@@ -19,7 +19,6 @@ import {
   removedMax,
   runOn,
   runsOn,
-  ServerAddressSchema,
   ServersSchema,
   signersMax,
   studentRights,
@@ -88,8 +87,6 @@ export const ChangeSchema = v.variant('kind', [
   v.object({ kind: v.literal('recant'), ...lies }),
   /** Whether tabs keep their connection to the signaling server. */
   v.object({ kind: v.literal('introductions'), wanted: v.boolean() }),
-  /** All tabs go to another signaling server. */
-  v.object({ kind: v.literal('move'), server: ServerAddressSchema }),
   /** Puts a question to everybody, in the place of the last one. */
   v.object({ kind: v.literal('ask'), question: AskedSchema }),
   /** Has the question go a step further; `outcome` when it is told. */
@@ -183,8 +180,6 @@ function fieldsAfter(version: RoomVersion, change: Change, signer: NodeId): Part
       return { runs: recantedAfter(document, change) };
     case 'introductions':
       return { introductions: change.wanted };
-    case 'move':
-      return { server: change.server, introductions: true };
     case 'ask':
       return askedAfter(document, change.question, signer);
     case 'askOn':

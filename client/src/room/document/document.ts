@@ -87,13 +87,6 @@ export const removedMax = 128;
 /** Keys whose changes are counted: the host's, its co-hosts', and those of some who were co-hosts. */
 export const signersMax = 16;
 
-export const ServerAddressSchema = v.pipe(
-  v.string(),
-  v.maxLength(300),
-  v.regex(/^https?:\/\/[\w.:[\]-]+$/),
-  v.url(),
-);
-
 /** The room document: one versioned value that the whole room agrees on, told by its host and co-hosts, on every tab's disk. */
 export const RoomDocumentSchema = v.object({
   code: RoomCodeSchema,
@@ -113,8 +106,6 @@ export const RoomDocumentSchema = v.object({
   runs: v.pipe(v.array(RunEntrySchema), v.maxLength(runsMax)),
   /** False: all tabs do without the signaling server. Documents of older pages do not say. */
   introductions: v.optional(v.boolean(), true),
-  /** The origin of the signaling server to which the room has moved; null: it never has. */
-  server: v.optional(v.nullable(ServerAddressSchema), null),
   /** What everybody is asked; null: nothing. */
   question: v.optional(v.nullable(QuestionSchema), null),
   /** Null: each tab has its own language's. */
@@ -146,7 +137,6 @@ export function createDocument(
     pace: 1,
     runs: [],
     introductions: true,
-    server: null,
     question: null,
     words,
     hiddenWords: [],

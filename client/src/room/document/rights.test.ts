@@ -21,7 +21,6 @@ const kinds: readonly ChangeKind[] = ChangeSchema.options.map(({ entries }) => e
 const hostsAlone: readonly ChangeKind[] = ['appoint', 'dismiss', 'end'];
 const notStudents: readonly ChangeKind[] = [
   ...hostsAlone,
-  'move',
   'ask',
   'askOn',
   'withdraw',

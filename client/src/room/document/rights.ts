@@ -27,7 +27,6 @@ const whose: { readonly [Kind in ChangeKind]: 'host' | 'co-host' | 'lab' | 'owne
   reveal: 'owner',
   recant: 'owner',
   introductions: 'lab',
-  move: 'co-host',
   ask: 'co-host',
   askOn: 'co-host',
   withdraw: 'co-host',

@@ -3,7 +3,7 @@ import { Button } from '../parts/Button.js';
 import { copyText } from '../parts/copy-text.js';
 import { HostKey } from '../parts/HostKey.js';
 import { IntroductionsButton } from '../parts/IntroductionsButton.js';
-import { frontOf, mayWarn, spoken, useInvite } from '../parts/invite.js';
+import { mayWarn, spoken, useInvite } from '../parts/invite.js';
 import { Qr } from '../parts/Qr.js';
 import { useBriefly } from '../parts/useBriefly.js';
 import { useScreen } from '../screen.js';
@@ -24,7 +24,7 @@ export function Invite() {
     });
   const openTabs = (): void => {
     const opened = tabsToOpen.map((name) =>
-      window.open(`${frontOf(screen.app)}?${invite.query}&name=${encodeURIComponent(name)}`, '_blank'),
+      window.open(`?${invite.query}&name=${encodeURIComponent(name)}`, '_blank'),
     );
     setSaid(opened.includes(null) ? strings.peek().lobby.blocked : null);
   };

@@ -6,7 +6,6 @@ import { bareRing, type Point, towards } from '../model/geometry.js';
 import { eligible } from '../model/voters.js';
 import { rootFontPx } from '../parts/font.js';
 import { initial } from '../parts/initial.js';
-import { frontOf } from '../parts/invite.js';
 import { useSize } from '../parts/useSize.js';
 import { useScreen } from '../screen.js';
 import { voterChoice } from './voter-choice.js';
@@ -108,7 +107,7 @@ function CheckLink() {
   const { app, mayManage } = useScreen();
   if (!mayManage || app.lab !== null) return null;
   return (
-    <a href={`${frontOf(app)}check/?host=1`} target="_blank" rel="noopener">
+    <a href="check/?host=1" target="_blank" rel="noopener">
       {strings.value.lobby.check} ↗
     </a>
   );

@@ -2,7 +2,6 @@ import { useState } from 'preact/hooks';
 import type { Students } from '../../api/types.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
-import { MoveForm } from '../parts/MoveForm.js';
 import { useScreen } from '../screen.js';
 import { WordsForm } from './WordsForm.js';
 
@@ -12,20 +11,12 @@ const choices: readonly Students[] = ['nothing', 'own-node', 'everything'];
 export function RulesToSet() {
   const screen = useScreen();
   const { own } = strings.value.control;
-  const { server } = screen.app;
-  const needsCoHost =
-    server !== undefined && !screen.tabs.some((tab) => tab.coHost && tab.presence === 'here');
   return (
     <>
       <StudentsChoice />
       <WordsForm />
-      <p class="soft">
-        {screen.isHost ? own.host : own.coHost} {needsCoHost && runStrings.value.moving.beforehand}
-      </p>
-      <div class="buttons">
-        {server !== undefined && <MoveForm moving={server} />}
-        {screen.isHost && <EndRoom />}
-      </div>
+      <p class="soft">{screen.isHost ? own.host : own.coHost}</p>
+      {screen.isHost && <EndRoom />}
     </>
   );
 }
@@ -70,7 +61,7 @@ function EndRoom() {
   return (
     <div class="end-room" role="alertdialog" aria-label={text.end}>
       <p>{text.endSure}</p>
-      {screen.app.server !== undefined && <p>{isLeft ? text.endOffers : text.endLeavesNothing}</p>}
+      {screen.app.lab === null && <p>{isLeft ? text.endOffers : text.endLeavesNothing}</p>}
       <div class="buttons">
         <Button kind="fault" onClick={() => screen.act(() => screen.app.quorate.endRoom())}>
           {text.endYes}

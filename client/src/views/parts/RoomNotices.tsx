@@ -1,19 +1,19 @@
 import { isCutOff } from '../../api/link-path.js';
 import { useScreen } from '../screen.js';
 import { HostGone } from './HostGone.js';
-import { ServerMoves } from './ServerMoves.js';
+import { ServerOffline } from './ServerOffline.js';
 import { SoFar } from './SoFar.js';
 import { Translated } from './Translated.js';
 import { UnprovenLine } from './Unproven.js';
 
 /** What stands above every screen of a room: what is wrong with it, and for who has come late what has happened. */
 export function RoomNotices() {
-  const { server, room } = useScreen().app;
+  const { lab, room } = useScreen().app;
   return (
     <>
       <Translated />
       <UnprovenLine />
-      {server !== undefined && <ServerMoves moving={server} />}
+      {lab === null && <ServerOffline />}
       {/* Who hears nobody does not know who has gone. */}
       {!isCutOff(room.value) && <HostGone />}
       <SoFar />

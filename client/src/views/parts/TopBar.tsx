@@ -5,7 +5,7 @@ import { type Screen, useScreen, type View } from '../screen.js';
 import { setTheme, theme } from '../theme.js';
 import { Button } from './Button.js';
 import { Pause, Play } from './icons.js';
-import { frontOf, useInvite } from './invite.js';
+import { useInvite } from './invite.js';
 import { Menu } from './Menu.js';
 import { PaceSlider } from './PaceSlider.js';
 import { protocolName } from './protocol-names.js';
@@ -49,14 +49,13 @@ export function TopBar() {
 /** Opens a page of its own for the projector, which may be another screen of this machine. */
 function WallButton() {
   const text = strings.value.bar;
-  const { app } = useScreen();
   const { query } = useInvite();
   const [said, setSaid] = useBriefly();
   return (
     <Button
       title={text.wallTitle}
       onClick={() => {
-        const page = window.open(`${frontOf(app)}?${query}&watch=1`, 'quorate-wall');
+        const page = window.open(`?${query}&watch=1`, 'quorate-wall');
         if (page === null) setSaid(strings.peek().lobby.blocked);
       }}
     >

@@ -1,4 +1,3 @@
-import type { App } from '../app.js';
 import { useScreen } from '../screen.js';
 
 /** How others come in: the best address, and the link that the QR code holds. */
@@ -29,11 +28,6 @@ export function useInvite(): {
 /** Whether browsers are likely to warn of this address: public certificates are for names, and `--https` is reached by a number. */
 export function mayWarn({ protocol, hostname }: URL): boolean {
   return protocol === 'https:' && /^[\d.]+$/.test(hostname);
-}
-
-/** The front page, for links of this page to its like: a query may follow. */
-export function frontOf(app: App): string {
-  return app.server?.front.value ?? './';
 }
 
 /** A code as one would read it aloud: `maple otter 42`. */

@@ -1,0 +1,33 @@
+import { useState } from 'preact/hooks';
+import { isCutOff } from '../../api/link-path.js';
+import { runStrings, strings } from '../../strings/index.js';
+import { useScreen } from '../screen.js';
+import { Button } from './Button.js';
+import { useLasting } from './useLasting.js';
+
+/** Shorter outages, such as a server restart, are not reported. */
+const graceMs = 4_000;
+
+/** Reports that the signaling server is unreachable. */
+export function ServerOffline() {
+  const screen = useScreen();
+  const room = screen.app.room.value;
+  const isOffline = useLasting(room?.server !== 'online' && room?.introductions === true, graceMs);
+  return isOffline && !screen.isWall ? <Banner isIsolated={isCutOff(room)} /> : null;
+}
+
+function Banner({ isIsolated }: { readonly isIsolated: boolean }) {
+  const text = runStrings.value.serverOffline;
+  const [isDismissed, setDismissed] = useState(false);
+  if (isDismissed && !isIsolated) return null;
+  return (
+    <section class="question" role="status">
+      <p>{isIsolated ? text.isolated : text.connected}</p>
+      {!isIsolated && (
+        <Button kind="quiet" onClick={() => setDismissed(true)}>
+          {strings.value.common.close}
+        </Button>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,105 @@
+import { expect } from '@playwright/test';
+import { startFirefox } from '../support/firefox.js';
+import { test } from '../support/live.js';
+import { blockWebSocket } from '../support/no-websocket.js';
+import { startSafari } from '../support/safari.js';
+import { startServer } from '../support/server.js';
+import { agreed, entered, linkedBy, meshed, openTab, startRaft } from '../support/tabs.js';
+
+/** Runs in the page. Whether it has loaded all chunks that it preloads after joining. */
+function hasPreloaded(): boolean {
+  const names = performance.getEntries().map(({ name }) => name);
+  return ['worker kept', '/korean-', '/qr-drawing-'].every((part) =>
+    names.some((name) => name.includes(part)),
+  );
+}
+
+test('a cluster keeps running while the server is down, and accepts new tabs after it restarts @full', async ({
+  context,
+}) => {
+  let server = await startServer();
+  try {
+    const ada = await openTab(context, `${server.url}/?host=1&name=Ada`);
+    const link = `${server.url}/?room=${await ada.code()}`;
+    const join = async (name: string, initScript: () => unknown) => {
+      const page = await context.newPage();
+      await page.addInitScript(initScript);
+      await page.goto(`${link}&name=${name}`);
+      return entered(page);
+    };
+    const polling = await join('Jun', blockWebSocket);
+    const relayed = await join('Lea', () => Reflect.deleteProperty(window, 'RTCPeerConnection'));
+    await Promise.all([meshed([ada, polling]), linkedBy([ada, relayed], 'relayed')]);
+    await startRaft([ada, polling, relayed]);
+    await ada.submit({ op: 'put', path: '/before', value: 1 });
+    for (const { page } of [polling, relayed])
+      await page.waitForFunction(hasPreloaded, undefined, { polling: 50 });
+
+    await server.stop();
+    await (await context.newCDPSession(polling.page)).send('Network.clearBrowserCache');
+    await polling.page.evaluate(() => window.quorate.crash());
+    await polling.page.evaluate(() => window.quorate.restart());
+    expect(await polling.submit({ op: 'get', path: '/before' })).toMatchObject({ value: 1 });
+    await ada.submit({ op: 'put', path: '/during', value: 2 });
+    await expect(relayed.page.getByText('cannot reach the others without it')).toBeVisible({
+      timeout: 60_000,
+    });
+    await expect(polling.page.getByText('Connected tabs keep running')).toBeVisible();
+    await polling.page.keyboard.press('l');
+    await expect(polling.page.getByText('서로 연결된 탭은 계속 동작하니')).toBeVisible();
+
+    server = await startServer(server.port);
+    expect(await relayed.submit({ op: 'get', path: '/during' })).toMatchObject({ value: 2 });
+    await expect(relayed.page.getByText('The server is offline')).toBeHidden();
+    await agreed([ada, polling, relayed, await openTab(context, `${link}&name=Tom`)]);
+  } finally {
+    await server.stop();
+  }
+});
+
+/** What Firefox and Safari's engine are driven by. */
+type Driven = {
+  goto(url: string): Promise<unknown>;
+  run(script: () => unknown): Promise<unknown>;
+  close(): Promise<void>;
+};
+
+async function drivenFirefox(): Promise<Driven> {
+  const firefox = await startFirefox();
+  const page = await firefox.newPage();
+  return {
+    goto: (url) => page.goto(url),
+    run: (script) => page.evaluate(script),
+    close: () => firefox.close(),
+  };
+}
+
+for (const [name, start] of [
+  ['Firefox', drivenFirefox],
+  ['Safari’s engine', (): Promise<Driven> => startSafari(390, 844)],
+] as const) {
+  test(`${name} restarts its node from memory while the server is down @full`, async ({ context }) => {
+    const server = await startServer();
+    const ada = await openTab(context, `${server.url}/?host=1&name=Ada`);
+    const phone = await start();
+    try {
+      await phone.goto(`${server.url}/?room=${await ada.code()}&name=Jun`);
+      await ada.page.waitForFunction(() => window.quorate.room().tabs.length === 2);
+      await expect.poll(() => phone.run(hasPreloaded), { timeout: 60_000 }).toBe(true);
+      await expect.poll(async () => (await ada.room()).tabs.some(({ link }) => link === 'direct')).toBe(true);
+      await server.stop();
+
+      await ada.page.evaluate(() =>
+        window.quorate.start({ protocol: 'raft', voters: [window.quorate.nodeId()] }),
+      );
+      await ada.submit({ op: 'put', path: '/a', value: 1 });
+      await phone.run(() => window.quorate.crash());
+      await phone.run(() => window.quorate.restart());
+      expect(await phone.run(() => window.quorate.submit({ op: 'get', path: '/a' }))).toMatchObject({
+        value: 1,
+      });
+    } finally {
+      await Promise.all([phone.close(), server.stop()]);
+    }
+  });
+}
