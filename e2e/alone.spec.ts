@@ -10,7 +10,7 @@ import { startFirefox } from './support/firefox.js';
 import { root } from './support/root.js';
 import { startSafari } from './support/safari.js';
 
-/** The solo lab as people take it home. */
+/** The offline copy of the playground. */
 const file = pathToFileURL(path.join(root, 'client/dist/file/alone/index.html')).href;
 const phone = { width: 390, height: 844 };
 

@@ -5,7 +5,7 @@ import { entered, openTab } from './support/tabs.js';
 /** What a phone may load until it stands in the room: scripts, styles and fonts, as they are sent. docs/benchmarks.md has the figures. */
 const firstLoadBytesMax = 200_000;
 /** What comes later, and may fail to. */
-const laterParts = /\/assets\/(?:registry|browser-relay|run-screens|fonts|korean|qr-drawing|save-home)-/;
+const laterParts = /\/assets\/(?:registry|browser-relay|run-screens|fonts|korean|qr-drawing)-/;
 
 test('a phone joins with little, and without what is only shown later', async ({ context, server }) => {
   const host = await openTab(context, `${server.url}/?host=1&name=Ada`);

@@ -104,35 +104,3 @@ test('the wall says the pace, and that the lab stands still', async ({ page }) =
   await page.evaluate(() => window.solo.lesson.host.quorate.pause());
   await expect(page.getByRole('status').filter({ hasText: 'paused' })).toBeVisible();
 });
-
-test('who asks about Raft during a broadcast goes back to it, and all screens are Raft’s again', async ({
-  page,
-}) => {
-  await open(page, 'slow=5&commands=0&tabs=5');
-  const headline = page.getByRole('region', { name: 'The story' }).getByRole('heading');
-  await page.getByRole('button', { name: 'Crash the leader' }).click();
-  await expect(headline).toHaveText('Ada has crashed, and nobody leads.');
-  await page.evaluate(async () => {
-    const { quorate } = window.solo.lesson.host;
-    const voters = quorate.status().voters;
-    await quorate.calm();
-    await quorate.stop();
-    await quorate.start({ protocol: 'best-effort', voters });
-    await quorate.broadcast('hello');
-  });
-  await expect(headline).toHaveText(/“hello”/);
-
-  await page.getByLabel('Earlier runs').selectOption('1. Raft');
-  await expect(page.getByRole('heading', { name: 'What was written' })).toBeVisible();
-  await page.getByRole('button', { name: 'Ada crashed', exact: true }).click();
-  await expect(headline).toHaveText('Ada has crashed, and nobody leads.');
-  await expect(page.locator('.disc.crashed')).toHaveCount(1);
-  // What is on stands still meanwhile.
-  expect(await page.evaluate(() => window.quorate.status())).toMatchObject({
-    protocol: 'best-effort',
-    paused: true,
-  });
-  await page.getByRole('button', { name: 'Back to now', exact: true }).click();
-  await expect(headline).toHaveText(/“hello”/);
-  expect(await page.evaluate(() => window.quorate.status().paused)).toBe(false);
-});

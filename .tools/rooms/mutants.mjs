@@ -253,7 +253,7 @@ export const mutants = [
     name: 'the-succeeded-go-on',
     breaks: 'A page whose node another page has become stops its lab.',
     file: 'room/room',
-    find: "this.lab?.close('another tab has become this node');",
+    find: "this.lab?.crash('another tab has become this node');",
     replace: ';',
     seedsMax: 1000,
     foundBy: ['no-node-twice'],

@@ -3,19 +3,14 @@ import {
   nodeRunIn,
   nodeSearch,
   parseAloneAddress,
+  removedFeatureIn,
   shownIn,
-  triesIn,
 } from './live/alone-address.js';
 import { ExerciseApp } from './live/exercise-app.js';
 import { FreePlay } from './live/free-play.js';
-import { broughtHome } from './live/home-page.js';
-import { Desk } from './live/homework-desk.js';
 import { otherMaker, signed } from './live/made-by.js';
 import { showingTheWay } from './live/on-the-way.js';
-import { classOfPlayer, playerName } from './live/player.js';
 import { classWith } from './live/solo-app.js';
-import { HomeError, readHome, type TakenHome } from './solo/taken-home.js';
-import type { VirtualClass } from './solo/virtual-class.js';
 import { restoreLanguage, runStrings, strings } from './strings/index.js';
 import { type App, mount, mountNode, mountRecorded, type NodeRun, onDropped } from './views/index.js';
 
@@ -36,17 +31,10 @@ async function playAlone(element: Element): Promise<void> {
   };
   // Somebody has put another moment into the address, or all of a link that was cut short.
   addEventListener('hashchange', () => location.reload());
-  const home = await takenHome(element);
-  if (home !== null) {
-    const tabs = home.nodes.filter(({ was }) => was !== 'closed').length;
-    const name = params.get('name') ?? playerName();
-    // Whoever opens the address elsewhere must come to the same class.
-    params.set('name', name);
-    history.replaceState(history.state, '', `?${params}${location.hash}`);
-    const begin = (of: string) => classOfPlayer(home, of);
-    const desk =
-      home.homework === null ? null : new Desk(name, home.homework, home, begin, triesIn(params) - 1);
-    return playFreely(tabs, () => begin(name), show, desk);
+  const removed = removedFeatureIn(location.hash);
+  if (removed !== null) {
+    await restoreLanguage();
+    element.before(notice(runStrings.peek().branches.removed[removed]));
   }
   const address = parseAloneAddress(location.search);
   if (!('tabs' in address)) {
@@ -54,30 +42,10 @@ async function playAlone(element: Element): Promise<void> {
     show(app);
     return app.enter();
   }
-  return playFreely(address.tabs, () => classWith('Kim', 0, address.tabs, true), show);
+  return playFreely(address.tabs, show);
 }
 
-/** What the page or its address has brought along. Where that can't be read the page says so, and goes on without it. */
-async function takenHome(element: Element): Promise<TakenHome | null> {
-  try {
-    const brought = broughtHome();
-    return brought === null ? null : readHome(brought);
-  } catch (error) {
-    // The second is of letters that are no Base64.
-    if (!(error instanceof HomeError || error instanceof DOMException)) throw error;
-    console.warn('What was taken home can’t be opened:', error.message);
-    await restoreLanguage();
-    element.before(notice(runStrings.peek().home.bad));
-    return null;
-  }
-}
-
-async function playFreely(
-  tabs: number,
-  begin: () => VirtualClass,
-  show: (app: App) => void,
-  homework: Desk | null = null,
-): Promise<void> {
+async function playFreely(tabs: number, show: (app: App) => void): Promise<void> {
   const shown = shownIn(location.hash);
   await restoreLanguage();
   if (shown === null) {
@@ -89,7 +57,8 @@ async function playFreely(
   const textContent = strings.peek().front.working;
   place?.replaceChildren(Object.assign(document.createElement('p'), { className: 'notice', textContent }));
   await new Promise((resolve) => setTimeout(resolve));
-  await new FreePlay(tabs, begin, show, homework, showingTheWay(document.body)).enter(
+  const begin = () => classWith('Kim', 0, tabs, true);
+  await new FreePlay(tabs, begin, show, showingTheWay(document.body)).enter(
     shown ?? beginning,
     history.state,
   );
@@ -150,7 +119,7 @@ async function show(element: Element): Promise<void> {
   const other = isRecorded ? null : otherMaker(location.search);
   if (other !== null) {
     await restoreLanguage();
-    element.before(notice(runStrings.peek().home.otherVersion(other)));
+    element.before(notice(runStrings.peek().branches.otherVersion(other)));
   }
   if (nodeRun !== null) return beNode(nodeRun, element);
   return isRecorded ? showRecorded(element) : playAlone(element);

@@ -8,8 +8,6 @@ export type HttpParts = {
   readonly staticDir: string | undefined;
   readonly relay: boolean;
   readonly lanAddresses: (request: IncomingMessage) => string[];
-  /** A public copy of the solo lab's page. */
-  readonly home: string | null;
   /** Why the page that asks may not use this server, if it may not. */
   readonly refusePage: (request: IncomingMessage) => string | undefined;
   /** Whether newcomers are welcome, or why not. */
@@ -80,7 +78,6 @@ export function createHttpHandler({
   staticDir,
   relay,
   lanAddresses,
-  home,
   refusePage,
   readiness,
   metrics,
@@ -105,7 +102,6 @@ export function createHttpHandler({
         version: signalingVersion,
         relay,
         lanAddresses: lanAddresses(request),
-        home,
       };
       const refusal = refusePage(request);
       // A rejected origin can read only the 403, which lets a static copy tell its administrator about --origin.

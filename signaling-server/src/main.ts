@@ -55,7 +55,6 @@ async function main(): Promise<void> {
       redis: options.redis,
       trustedProxies: options.trustProxy,
       origins: options.origin,
-      home: options.home,
       certificate,
       staticDir: options.static,
       limits: { membersMax: options.members },

@@ -23,7 +23,6 @@ export type CliOptions = {
   readonly stun: number | 'off' | undefined;
   readonly relay: 'on' | 'off';
   readonly origin: readonly string[];
-  readonly home: string | undefined;
   readonly redis: string | undefined;
   readonly trustProxy: readonly string[];
   readonly drain: number;
@@ -112,13 +111,6 @@ function parseProxy(text: string, previous: readonly string[]): readonly string[
     throw new InvalidArgumentError('It looks like 10.0.0.5 or 10.0.0.0/8, or is loopback or uniquelocal.');
   }
   return [...previous, text];
-}
-
-function parseHome(text: string): string {
-  const isPage = URL.canParse(text) && /^https?:$/.test(new URL(text).protocol) && !text.includes('#');
-  if (!isPage)
-    throw new InvalidArgumentError('An address looks like https://school.example/quorate/alone/index.html.');
-  return text;
 }
 
 function addIceOptions(command: Command): Command {
@@ -228,12 +220,6 @@ export function createCommand(staticDefault: string): Command {
       )
         .argParser(parseOriginOption)
         .default([], "the server's own"),
-    )
-    .addOption(
-      new Option(
-        '--home <address>',
-        'public copy of the page alone/index.html: phones can open there what they take home',
-      ).argParser(parseHome),
     )
     .addOption(
       new Option('--static <dir>', 'folder of the built client').default(

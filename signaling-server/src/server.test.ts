@@ -73,15 +73,12 @@ it('config.json has the addresses for the QR code, and no ICE server: anybody ca
     version: 1,
     relay: true,
     lanAddresses: everywhere.lanAddresses(),
-    home: null,
   });
-  const home = 'https://school.example/alone/';
-  const here = await startServer({ home });
+  const here = await startServer();
   expect(await (await fetch(`${here.url}/config.json`)).json()).toEqual({
     version: 1,
     relay: true,
     lanAddresses: [],
-    home,
   });
 });
 

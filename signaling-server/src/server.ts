@@ -43,8 +43,6 @@ export type SignalingServerOptions = {
   readonly trustedProxies?: readonly string[];
   /** Origins of pages that may connect although another server has sent them, as `https://host[:port]`. */
   readonly origins?: readonly string[];
-  /** A public copy of the solo lab's page, which opens what was taken home by a link. */
-  readonly home?: string | undefined;
   /** Makes it speak HTTPS. */
   readonly certificate?: Certificate | undefined;
   /** The built client. */
@@ -156,7 +154,6 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
     relay,
     // Behind a proxy, this machine's own addresses are of no use to a phone.
     lanAddresses: (request) => (callerOf(request).isProxied ? [] : lanAddresses(place())),
-    home: options.home ?? null,
     refusePage: (request) => refuseOrigin(request.headers.origin, callerOf(request).host, origins)?.message,
     readiness: () => (isStopping ? 'stopping' : campus.isCutOff ? 'no Redis' : 'ready'),
     metrics: () => metricsOf({ io, rooms, campus, lobby, post, backlog, refusals }),

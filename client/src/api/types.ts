@@ -186,13 +186,6 @@ export type LiarInfo = {
 /** Words that everybody can say by one press: `about` says what about. `typing`: people may write others beside them. */
 export type Words = { readonly about: string; readonly ready: readonly string[]; readonly typing: boolean };
 
-/** `voters`: those that it began with. */
-export type EndedRun = {
-  readonly run: string;
-  readonly protocol: string;
-  readonly voters: readonly string[];
-};
-
 export type RoomInfo = {
   readonly code: string;
   readonly host: boolean;
@@ -226,8 +219,6 @@ export type RoomInfo = {
   readonly enlarged: Enlarged | null;
   /** The protocol that the room runs, or ran last; null: none yet. */
   readonly lastProtocol: string | null;
-  /** The runs of the whole room that are over, as far as the room remembers them; the oldest first. */
-  readonly ended: readonly EndedRun[];
   readonly tabs: readonly TabInfo[];
   /** Tabs that were removed, and can be let in again. */
   readonly removed: readonly Pick<TabInfo, 'id' | 'name'>[];

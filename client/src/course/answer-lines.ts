@@ -11,7 +11,7 @@ export type AnswerLine = {
 /** A line that is no answer for this page. `name`: empty where not even that is left of it. `version`: of the Quorate that wrote it. */
 export type Unread = {
   readonly name: string;
-  readonly because: 'damaged' | 'otherTask' | 'otherName' | 'otherVersion' | 'tooMany';
+  readonly because: 'damaged' | 'otherTask' | 'otherVersion' | 'tooMany';
   readonly version: string;
 };
 

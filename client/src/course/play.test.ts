@@ -1,7 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
-import { takeHome } from '../solo/take-home.js';
-import { classFromHome, virtualClass } from '../solo/virtual-class.js';
+import { virtualClass } from '../solo/virtual-class.js';
 import { courseMaxMs, type Deed, readCourse, writeCourse } from './course.js';
 import { Play } from './play.js';
 import { actions } from './recorded.js';
@@ -55,24 +54,6 @@ test('who does the same at the same moments comes to the same, however it is loo
   expect(other.lesson.tabs.map(({ version }) => version)).toEqual(
     play.lesson.tabs.map(({ version }) => version),
   );
-});
-
-test('so it does where the class was taken home', async () => {
-  const lesson = virtualClass(3, 4);
-  const { quorate } = lesson.host;
-  await lesson.answer(quorate.start({ protocol: 'raft' }));
-  await lesson.answer(quorate.submit({ op: 'put', path: '/a', value: 1 }));
-  await lesson.answer(quorate.pause());
-  lesson.advance(1_000);
-  const { home } = takeHome(lesson.host.room, (node) => node) ?? expect.fail();
-  const [one, other] = [1, 2].map(() => new Play(classFromHome(home, 1)));
-  if (one === undefined || other === undefined) return expect.fail();
-  const [heard, heardThere] = [listen(one), listen(other)];
-  await Promise.all([one.quorate.resume(), one.pass(1_000)]);
-  await Promise.all([one.quorate.submit({ op: 'put', path: '/a', value: 2 }), one.pass(2_000)]);
-  await other.follow(one.deeds, one.nowMs);
-  expect(heard.length).toBeGreaterThan(50);
-  expect(heardThere).toEqual(heard);
 });
 
 test('a class that is held stands still at that very moment', async () => {

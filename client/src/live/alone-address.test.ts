@@ -1,13 +1,11 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
+import { writeCourse } from '../course/course.js';
 import {
-  beginAgain,
   beginning,
-  courseHash,
-  homeHash,
-  keepHome,
   nodeRunIn,
   nodeSearch,
   parseAloneAddress,
+  removedFeatureIn,
   shownIn,
 } from './alone-address.js';
 import { otherMaker, signed } from './made-by.js';
@@ -50,27 +48,22 @@ test('an address names the version that has written it', () => {
   expect(otherMaker('?exercise=lostWord&v=0.0.9')).toBe('0.0.9');
 });
 
-test('homework that came by a link stays in the address when it is begun again, and in those of its answers', () => {
-  let address = new URL(`https://school.example/alone/?name=Tom${homeHash('abc')}`);
-  const replaceState = (_state: unknown, _title: string, next: string): void => {
-    address = new URL(next, address);
-    vi.stubGlobal('location', Object.assign(address, { reload: () => undefined }));
-  };
-  vi.stubGlobal('history', { state: null, replaceState });
-  onTestFinished(() => void vi.unstubAllGlobals());
-  replaceState(null, '', address.href);
-  keepHome(address.hash);
-  beginAgain('Zoe', 2);
-  expect(address.search).toMatch(/^\?name=Zoe&tries=3/);
-  expect(keepHome(address.hash)).toBe('abc');
-  expect(keepHome(courseHash({ deeds: [], nowMs: 0 }))).toBe('abc');
+test('recognises links that were made with a removed feature', () => {
+  const course = { deeds: [], nowMs: 900 };
+  const letters = writeCourse(course);
+  expect(removedFeatureIn('#~~abc')).toBe('savedRun');
+  expect(removedFeatureIn(`#stage~${letters}~abc`)).toBe('savedRun');
+  expect(removedFeatureIn(`#stage~2:1.5@${letters}`)).toBe('earlierRun');
+  expect(shownIn(`#stage~2:1.5@${letters}`)).toEqual({ course, past: null });
+  for (const hash of ['', '#stage', `#~${letters}`, `#~1.5@${letters}`, `#~0:1.5@${letters}`])
+    expect(removedFeatureIn(hash)).toBeNull();
 });
 
 test('an address that was cut short is told from one that holds no course', () => {
   const course = { deeds: [{ atMs: 5, action: 'start', given: [{ protocol: 'raft' }] }], nowMs: 900 };
-  const [, letters = ''] = courseHash(course).split('~');
-  expect(shownIn(`#stage~0:1.5@${letters}`)).toEqual({ course, past: { run: 0, place: 1.5 } });
+  const letters = writeCourse(course);
+  expect(shownIn(`#stage~1.5@${letters}`)).toEqual({ course, past: 1.5 });
   for (let length = 1; length < letters.length; length += 1)
     expect(shownIn(`#~${letters.slice(0, length)}`)).toBeNull();
-  for (const hash of ['', '#stage', homeHash('abc')]) expect(shownIn(hash)).toBe(beginning);
+  for (const hash of ['', '#stage']) expect(shownIn(hash)).toBe(beginning);
 });

@@ -1,7 +1,7 @@
 import { type Course, readCourse, writeCourse } from '../course/course.js';
 import { type ExerciseName, exerciseNames, exercises, movesMax, nameOf } from '../exercises/index.js';
 import { runStrings } from '../strings/index.js';
-import type { AlonePages, LookedAt, NodeRun } from '../views/index.js';
+import type { AlonePages, NodeRun } from '../views/index.js';
 import { signed } from './made-by.js';
 
 export const tabsInClass = 5;
@@ -39,7 +39,7 @@ export function parseAloneAddress(search: string): ExerciseAddress | FreeAddress
     exercise,
     name: nameOf(params.get('name') ?? ''),
     moves: moves.filter((move) => move < known).slice(0, movesMax),
-    tries: triesIn(params),
+    tries: Math.max(1, Math.trunc(Number(params.get('tries')) || 1)),
     ...(params.has('answers') ? { isReading: true } : {}),
   };
 }
@@ -64,71 +64,40 @@ export function nodeSearch({ protocol, seed, given }: NodeRun): string {
 /** Behind the screen's name in the fragment, which no server is sent. */
 const courseMark = '~';
 
-/** Before a course, where its past is looked at: `0:2.5@` is half way from the third moment of the run that is on to the fourth. */
-const pastMark = /^(\d+):([\d.]+)@/;
+/**
+ * Precedes the course when a past moment is shown: `2.5@` is halfway between the third and fourth timeline events. Older links also have a run number,
+ * as in `1:2.5@`, where 0 is the current run.
+ */
+const pastMark = /^(?:(\d+):)?([\d.]+)@/;
 
 /** How far a class has come, and what is looked at of it. */
-export type Shown = { readonly course: Course; readonly past: LookedAt | null };
+export type Shown = { readonly course: Course; readonly past: number | null };
 
 /** What an address holds of a class: its beginning where it says nothing, and null where what it says can't be read. */
 export function shownIn(hash: string): Shown | null {
   const [, written = ''] = hash.split(courseMark);
   if (written === '') return beginning;
-  const [mark = '', run, place] = pastMark.exec(written) ?? [];
+  const [mark = '', run = '0', place] = pastMark.exec(written) ?? [];
   const course = readCourse(written.slice(mark.length));
-  const past = Number(place) >= 0 ? { run: Number(run), place: Number(place) } : null;
+  const past = run === '0' && Number(place) >= 0 ? Number(place) : null;
   return course === null ? null : { course, past };
 }
 
 export const beginning: Shown = { course: { deeds: [], nowMs: 0 }, past: null };
 
-/** What an address says of a course, behind all else that it says. */
-export function courseHash(course: Course): string {
-  return `#${courseMark}${writeCourse(course)}${home === undefined ? '' : `${courseMark}${home}`}`;
+/** Returns the removed feature that a link was made with, or null if there is none. */
+export function removedFeatureIn(hash: string): 'savedRun' | 'earlierRun' | null {
+  const [, written = '', savedRun] = hash.split(courseMark);
+  if (savedRun !== undefined) return 'savedRun';
+  return (pastMark.exec(written)?.[1] ?? '0') === '0' ? null : 'earlierRun';
 }
 
 /** The address holds this moment from now on. `ways` are kept beside it for a reload, and are no part of what is sent to somebody. */
 export function showCourse({ course, past }: Shown, ways: unknown): void {
-  const mark = past === null ? '' : `${past.run}:${Number(past.place.toFixed(5))}@`;
-  writeHash(`${courseMark}${mark}${writeCourse(course)}`, ways);
-}
-
-/** What was taken home and opened by a link, as letters; the address goes on holding it. */
-let home: string | undefined;
-
-/** Behind the course, whose place is empty at first. */
-export function homeHash(letters: string): string {
-  return `#${courseMark}${courseMark}${urlSafe(letters)}`;
-}
-
-/** What an address brings along; undefined: nothing. */
-export function keepHome(hash: string): string | undefined {
-  home = hash.split(courseMark)[2];
-  return home?.replaceAll('-', '+').replaceAll('_', '/');
-}
-
-/** Loads what was taken home anew, for somebody whose tries have failed so often. */
-export function beginAgain(name: string, failures: number): void {
-  const params = new URLSearchParams({ name, tries: String(failures + 1) });
-  history.replaceState(null, '', `${location.pathname}?${params}`);
-  writeHash('', null);
-  location.reload();
-}
-
-/** Which try an address says that this is. */
-export function triesIn(params: URLSearchParams): number {
-  return Math.max(1, Math.trunc(Number(params.get('tries')) || 1));
-}
-
-function urlSafe(letters: string): string {
-  return letters.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-}
-
-function writeHash(course: string, state: unknown): void {
+  const mark = past === null ? '' : `${Number(past.toFixed(5))}@`;
   const [screen = ''] = location.hash.split(courseMark);
-  const brought = home === undefined ? '' : `${course === '' ? courseMark : ''}${courseMark}${home}`;
-  const hash = `${screen || '#'}${course}${brought}`;
-  history.replaceState(state, '', `${location.pathname}${signed(location.search)}${hash}`);
+  const hash = `${screen || '#'}${courseMark}${mark}${writeCourse(course)}`;
+  history.replaceState(ways, '', `${location.pathname}${signed(location.search)}${hash}`);
 }
 
 export function exerciseSearch({ exercise, name, moves, tries }: ExerciseAddress): string {

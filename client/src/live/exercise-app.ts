@@ -84,8 +84,7 @@ export class ExerciseApp extends SoloApp {
     this.#answers.value = this.#read.map((answer) => {
       const { name, why, exercise } = answer;
       const address = exerciseSearch({ ...answer, tries: 1 });
-      // Of so few moves many find the same.
-      return { name, why, exercise, address, isSolved: this.#played.get(address) ?? null, sameAs: [] };
+      return { name, why, exercise, address, isSolved: this.#played.get(address) ?? null };
     });
   }
 

@@ -40,11 +40,6 @@ export class FreeApp extends SoloApp {
     this.hasEnded();
   }
 
-  /** When its class has begun, by this page's clock. */
-  beganMs(): number {
-    return this.lesson.host.room.page.wallMs() - this.play.nowMs + (this.#delays[0]?.ms ?? this.behindMs());
-  }
-
   /** The moment of the class's clock that was shown at a moment of this page's. */
   momentAt(wallMs: number): number {
     const { page } = this.lesson.host.room;

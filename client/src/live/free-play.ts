@@ -7,7 +7,6 @@ import type { VirtualClass } from '../solo/virtual-class.js';
 import { type App, type Branch, type FreeLab, lookAt, lookedAt } from '../views/index.js';
 import { alonePages, type Shown, showCourse } from './alone-address.js';
 import { FreeApp } from './free-app.js';
-import type { Desk } from './homework-desk.js';
 import { inRealTime } from './in-real-time.js';
 import { browserPage } from './page.js';
 
@@ -30,9 +29,6 @@ const judgeEveryMs = 100;
 const addressEveryMs = 400;
 /** While nothing but time passes, fewer do. */
 const addressOldMs = 2_000;
-const homeworkEveryMs = 500;
-/** Nodes that were taken home have told how they are by then: else the first picture would be empty. */
-const toldWithinMs = 500;
 
 /** A class of one's own to play with, and all ways that it has gone, on a page. The address holds the one that is shown, and its moment; a reload finds the others, too. */
 export class FreePlay {
@@ -41,7 +37,6 @@ export class FreePlay {
   readonly #branches: Branches;
   readonly #told: Signal<readonly Branch[]> = signal([]);
   readonly #apps = new WeakMap<Play, FreeApp>();
-  readonly #homework: Desk | null;
   readonly #stopsAtBreak = signal(false);
   readonly #isTooLong = signal(false);
   #shownAtMs = 0;
@@ -51,15 +46,8 @@ export class FreePlay {
   #written = { what: '', atMs: 0 };
 
   /** `begin`: always the same class. `show` puts an app on the page. */
-  constructor(
-    tabs: number,
-    begin: () => VirtualClass,
-    show: (app: App) => void,
-    homework: Desk | null = null,
-    onTheWay?: OnTheWay,
-  ) {
+  constructor(tabs: number, begin: () => VirtualClass, show: (app: App) => void, onTheWay?: OnTheWay) {
     this.#show = show;
-    this.#homework = homework;
     const following = followingTabs[innerWidth < narrowPx ? 'phone' : 'laptop'];
     const most = tabs > followedTabsMax ? 0 : Math.min(followersMax, Math.floor(following / tabs));
     const branches = new Branches(begin, { most, gapMinMs: followersGapMinMs }, onTheWay);
@@ -72,11 +60,9 @@ export class FreePlay {
       ...alonePages,
       exercise: null,
       tabs,
-      homework,
       branches: this.#told,
       isTooLong: this.#isTooLong,
       behindMs: () => this.#app?.behindMs() ?? 0,
-      beganMs: () => this.#app?.beganMs() ?? 0,
       done: () => changesIn(branches.play?.deeds ?? []),
       goOnFrom: (wallMs) => go(branches.goOnFrom(this.#app?.momentAt(wallMs) ?? 0)),
       leaveOut: (done) => go(branches.leaveOut(done)),
@@ -93,8 +79,6 @@ export class FreePlay {
   /** Comes to where a course has ended, and has time pass from then on. `ways`: what the page had kept beside its address. */
   async enter({ course, past }: Shown, ways: unknown = null): Promise<void> {
     await this.#branches.enter(course, readWays(ways));
-    const { play } = this.#branches;
-    if (course.deeds.length === 0 && play?.quorate.status().paused === true) await play.pass(toldWithinMs);
     this.#shown();
     if (past !== null && this.#app !== null) lookAt(this.#app, past);
     const { scheduler } = browserPage;
@@ -103,9 +87,6 @@ export class FreePlay {
       if (this.#branches.play !== null && this.#branches.play.deeds.length !== this.#deeds) this.#tell();
     });
     every(followEveryMs, () => this.#haveFollow());
-    every(homeworkEveryMs, async () => {
-      if (this.#branches.play !== null) this.#homework?.look(this.#branches.play);
-    });
     every(judgeEveryMs, async () => {
       if (!this.#stopsAtBreak.value || this.#countBroken() <= this.#broken) return;
       this.#stopsAtBreak.value = false;

@@ -30,7 +30,7 @@ import { fullMeshOf, parseAddress, searchOf } from './address.js';
 import { browserName } from './browser-name.js';
 import { asQuorateError, checkCode, checkHostKey } from './checks.js';
 import { browserPage } from './page.js';
-import { loadSaveHome, RoomSignals } from './room-signals.js';
+import { RoomSignals } from './room-signals.js';
 import { type KeptRoom, nothingKept, RoomStorage } from './room-storage.js';
 import { PageServer } from './server/page-server.js';
 import { linkIdentity, seatProver, signerOf } from './signatures.js';
@@ -365,7 +365,6 @@ export class LiveApp extends RoomSignals implements App {
     this.follow(room);
     // The server may go at any time, and take the page's files along.
     if (room.lab !== null) keepWorker();
-    loadSaveHome().catch((cause: unknown) => console.warn('Nothing can be taken home:', cause));
   }
 }
 

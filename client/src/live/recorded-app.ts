@@ -30,7 +30,6 @@ export function appOf(recorded: RecordedRun | null): App {
     progress: signal(null),
     room: signal(recorded === null ? null : quorate.room()),
     status,
-    statusNow: status,
     groups: signal([]),
     invitedTo: null,
     reopened: signal(null),
@@ -49,11 +48,8 @@ export function appOf(recorded: RecordedRun | null): App {
     continueRoom: nothing,
     openNew: noRoom,
     leave: noRoom,
-    retell: nothing,
     flash: nothing,
     replay: nothing,
-    takeHome: null,
-    stills: () => [],
     enlarge: nothing,
   };
 }

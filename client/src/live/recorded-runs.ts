@@ -54,6 +54,7 @@ export class OpenedRuns implements RecordedRuns {
   }
 
   async #read(source: string): Promise<RecordedRun> {
+    if (/^\s*<!doctype html/i.test(source)) throw new UnreadableError({ is: 'web-page' });
     if (!isLines(source)) return playScenario(source);
     const { recorded, passedOver } = readLines(source);
     const text = runStrings.peek().recordings;

@@ -1,11 +1,10 @@
-import { batch, computed, type Signal, signal } from '@preact/signals';
+import { batch, type Signal, signal } from '@preact/signals';
 import { Coalesced } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { Enlarged, Evidence, GroupInfo, Replayed, RoomInfo, Shown, Status } from '../api/types.js';
 import { Listeners } from '../mesh/index.js';
 import type { Quorate, Room } from '../room/index.js';
-import type { ActiveFault, HomeOptions, HomeTexts, SavedHome, StoodStill } from '../views/index.js';
-import { animalsIn, stillKey } from './stills.js';
+import type { ActiveFault } from '../views/index.js';
 
 /** A new status redraws all that shows some of it, so it comes no more often than a person can read. */
 const statusEveryMs = (): number => 250;
@@ -15,14 +14,10 @@ const refreshEveryMs = (): number => 200;
 /** Who asks where they are may open the Stage first. */
 const flashMs = 5_000;
 
-export const loadSaveHome = () => import('./save-home.js');
-
 /** A room as signals for the screens, once there is one. The room's own scheduler says how often they change. */
 export class RoomSignals {
   readonly room: Signal<RoomInfo | null> = signal(null);
-  readonly statusNow: Signal<Status>;
-  readonly #retold: Signal<Status | null> = signal(null);
-  readonly status = computed(() => this.#retold.value ?? this.statusNow.value);
+  readonly status: Signal<Status>;
   readonly groups: Signal<readonly GroupInfo[]> = signal([]);
   readonly faults: Signal<readonly ActiveFault[]> = signal([]);
   readonly evidence: Signal<readonly Evidence[]> = signal([]);
@@ -37,7 +32,7 @@ export class RoomSignals {
 
   constructor(quorate: Quorate) {
     this.quorate = quorate;
-    this.statusNow = signal(quorate.status());
+    this.status = signal(quorate.status());
   }
 
   onTrace(listener: (events: readonly TraceEvent[]) => void): () => void {
@@ -47,10 +42,6 @@ export class RoomSignals {
   look(shown: Shown): void {
     this.#shown = shown;
     this.#room?.trace.look(shown);
-  }
-
-  retell(status: Status | null): void {
-    this.#retold.value = status;
   }
 
   flash(): void {
@@ -64,22 +55,6 @@ export class RoomSignals {
 
   enlarge(enlarged: Enlarged | null): void {
     this.#room?.walls.enlarge(enlarged);
-  }
-
-  /** `folder`: where the built client is to be had, if not beside this page. */
-  async takeHome(texts: HomeTexts, options?: HomeOptions, folder?: URL): Promise<SavedHome> {
-    const { saveHome } = await loadSaveHome();
-    return saveHome(this.#room, texts, options, folder);
-  }
-
-  stills(): readonly StoodStill[] {
-    const room = this.#room;
-    if (room === null) return [];
-    return room.trace.images.stills.map((each) => ({
-      key: stillKey(each),
-      sinceMs: each.sinceMs,
-      ownAnimal: (animals) => animalsIn(room, animals, each.run.servers)(room.self),
-    }));
   }
 
   /** From now on the signals tell of this room, to which `quorate` is attached. */
@@ -96,7 +71,7 @@ export class RoomSignals {
     // None comes while nobody sees the page.
     telemetry.on((events) => {
       // What is told of a run is recorded as its past only once it is the one that is looked at.
-      if ((room.runInView?.id ?? null) === this.statusNow.peek().run) reading.ask();
+      if ((room.runInView?.id ?? null) === this.status.peek().run) reading.ask();
       else this.#refresh(room);
       this.#traced.emit(events);
     });
@@ -122,7 +97,7 @@ export class RoomSignals {
   /** Together: nothing must be drawn of one run under the name of another. */
   #readStatus(room: Room): void {
     batch(() => {
-      this.statusNow.value = this.quorate.status();
+      this.status.value = this.quorate.status();
       this.evidence.value = this.quorate.evidence();
       const groups = this.quorate.groups.list();
       if (groups.length > 0 || this.groups.value.length > 0) this.groups.value = groups;

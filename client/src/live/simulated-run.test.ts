@@ -2,7 +2,7 @@ import { runSeed, seedOptions, seedQuery } from '@quorate/shared/sim';
 import { describe, expect, it } from 'vitest';
 import type { RecordedRun } from '../recordings/index.js';
 import { RecordedQuorate } from '../room/index.js';
-import { chapterOf } from '../views/recorded/chapter.js';
+import { finishedRunOf } from '../views/recorded/finished-run.js';
 import { playScenario, playSeed } from './simulated-run.js';
 
 const task = {
@@ -19,7 +19,7 @@ const task = {
 function told(recorded: RecordedRun) {
   const events = recorded.heard.flatMap((each) => ('seq' in each ? [each] : []));
   const quorate = new RecordedQuorate({ ...recorded, id: recorded.run, salvaged: null, events });
-  return { quorate, chapter: chapterOf(recorded, quorate.status()) };
+  return { quorate, finished: finishedRunOf(recorded) };
 }
 
 describe('a seed that the simulator was told', () => {
@@ -29,7 +29,7 @@ describe('a seed that the simulator was told', () => {
     const { isOther, recorded } = playSeed(new URLSearchParams(seedQuery(task, report)));
     expect(isOther).toBe(false);
     expect(recorded.heard.length).toBeGreaterThan(1_000);
-    expect(told(recorded).chapter.view.nodes.size).toBe(3);
+    expect(told(recorded).finished.view.nodes.size).toBe(3);
   });
 
   it('is noticed to be another run where the code is another', () => {
@@ -46,11 +46,16 @@ crash leader
 run 2s
 restart down
 run 1s`);
-    const { chapter } = told(recorded);
+    const { finished } = told(recorded);
     expect(recorded.broken).toBeNull();
-    expect(chapter.view.story.moments.map(({ kind }) => kind)).toEqual(['leads', 'crashed', 'leads', 'back']);
+    expect(finished.view.story.moments.map(({ kind }) => kind)).toEqual([
+      'leads',
+      'crashed',
+      'leads',
+      'back',
+    ]);
     const up = (localMs: number): number =>
-      [...chapter.of.viewAt(chapter.view.clock, localMs).nodes.values()].filter(
+      [...finished.of.viewAt(finished.view.clock, localMs).nodes.values()].filter(
         ({ lab }) => lab === 'running',
       ).length;
     expect([up(1_500), up(3_000)]).toEqual([2, 3]);

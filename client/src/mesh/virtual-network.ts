@@ -11,25 +11,20 @@ import type { LinkProblem, Scheduler, SignalPort } from './types.js';
 const unreachableAfterMs = 5_000;
 const givenUpAfterMs = 16_000;
 
-/** The date on which virtual time begins, unless another is given: 1 September 2026, 9 o'clock UTC. */
-const usualDateMs = 1_788_253_200_000;
+/** The date on which virtual time begins: 1 September 2026, 9 o'clock UTC. */
+const firstDateMs = 1_788_253_200_000;
 
 export class VirtualClock implements Scheduler {
   readonly #timers = new TimerQueue();
-  readonly #firstDateMs: number;
   #nowMs = 0;
   #turns: (() => void)[] = [];
-
-  constructor(firstDateMs = usualDateMs) {
-    this.#firstDateMs = firstDateMs;
-  }
 
   now(): number {
     return this.#nowMs;
   }
 
   dateMs(): number {
-    return this.#firstDateMs + Math.floor(this.#nowMs);
+    return firstDateMs + Math.floor(this.#nowMs);
   }
 
   after(delayMs: number, run: () => void): () => void {

@@ -15,6 +15,4 @@ export {
   type WorkerEvents,
   type WorkerPort,
 } from './lab.js';
-export { type Held, type HeldStill, readHeld, readStill } from './worker/held.js';
-export type { BeganFrom } from './worker/messages.js';
 export type { TraceChunk } from './worker/trace-writer.js';

@@ -35,7 +35,6 @@ function idleLab(onCrash: (lab: Lab) => void = () => undefined, generation = 1) 
       },
       onReached: () => undefined,
       onTrace: () => undefined,
-      onImage: () => undefined,
       onHeadlines: () => undefined,
       onCrash: () => onCrash(lab),
       onViolation: () => undefined,

@@ -5,8 +5,7 @@ import type { WireErrorCode } from '@quorate/shared/wire';
 import type { Scheduler } from '../mesh/index.js';
 import type { StoredKeys } from './keys/index.js';
 import { Watches } from './watches.js';
-import type { StandStill } from './worker/image-taker.js';
-import type { BeganFrom, FromLab, LabRequest, LabRun, OutFrame, ToLab } from './worker/messages.js';
+import type { FromLab, LabRequest, LabRun, OutFrame, ToLab } from './worker/messages.js';
 import type { TraceChunk } from './worker/trace-writer.js';
 
 /** Requests that may wait for an answer, as many as a host holds open; beyond, `busy`. */
@@ -16,7 +15,6 @@ const livesOfPage = 1_000_000;
 /** Public keys remembered. A room's roster has fewer tabs, and voters and linked tabs are fewer still. */
 export const publicKeysMax = 1_024;
 const busy = { ok: false, error: 'busy' } as const;
-const stopped = { ok: false, error: 'stopped' } as const;
 
 /** The worker that a lab runs in. */
 export type WorkerPort = {
@@ -46,8 +44,6 @@ export type LabListener = {
   /** The node has paused at the milestone that this run was to go on to. */
   onReached(run: RunId): void;
   onTrace(chunk: TraceChunk): void;
-  /** What this node, or its disk while it is crashed, held while a run stood still. */
-  onImage(image: TraceChunk): void;
   onHeadlines(headlines: Extract<FromLab, { type: 'headlines' }>): void;
   /** The worker is gone, or can't go on; the page stays to tell. */
   onCrash(why: string): void;
@@ -62,8 +58,6 @@ export type LabOptions = {
   /** The node was here before, so its disk must be, too. */
   readonly returning: boolean;
   readonly listener: LabListener;
-  /** What the node goes on from when it first starts, on an empty disk. */
-  readonly from?: BeganFrom | undefined;
   readonly createWorker: (events: WorkerEvents) => WorkerPort;
   readonly scheduler: Scheduler;
   /** From 0 to 1, without 1. */
@@ -93,14 +87,10 @@ export class Lab {
   readonly watches = new Watches();
   #pace = { pace: 1, paused: false };
   #isRead = false;
-  #isStillForGood = false;
   #administrators: readonly NodeId[] | null = [];
   #pausesAt: { readonly run: RunId; readonly until: Until | null } | null = null;
   /** How this node lies, by run; each new worker is told. */
   readonly #lies = new Map<RunId, LiarSpec>();
-  #still: StandStill | null = null;
-  /** Reads the disk of a node that has crashed. */
-  #reader: WorkerPort | null = null;
   #nextRequest = 1;
   #asked: LabRequest[] = [];
   #hasDisk = false;
@@ -109,8 +99,6 @@ export class Lab {
 
   constructor(options: LabOptions) {
     this.#options = options;
-    // What it goes on from stands still until its room says otherwise.
-    if (options.from !== undefined) this.#pace = { pace: 1, paused: true };
     this.#spawn();
   }
 
@@ -172,47 +160,6 @@ export class Lab {
     if (this.#pace.pace === pace && this.#pace.paused === paused) return;
     this.#pace = { pace, paused };
     this.#post({ type: 'pace', pace, paused });
-  }
-
-  /** A run stands still: what this node holds is to be written down; null: it goes on. */
-  standStill(still: StandStill | null): void {
-    if (this.#still?.run === still?.run && this.#still?.pause === still?.pause) return;
-    this.#still = still;
-    if (this.#worker === null) this.#readDisk();
-    else this.#post({ type: 'still', still });
-  }
-
-  /** What stands still never goes on here: whoever waits for an answer, or asks later, is told so. */
-  giveUpRequests(): void {
-    this.#isStillForGood = true;
-    const waiting = [...this.#pending.values()];
-    this.#pending.clear();
-    for (const answer of waiting) answer(stopped);
-    this.watches.loseAll();
-  }
-
-  /** A crashed node holds what is on its disk. */
-  #readDisk(): void {
-    this.#endReader();
-    const still = this.#still;
-    if (still === null) return;
-    const reader = this.#options.createWorker({
-      onMessage: (message) => {
-        if (this.#reader !== reader || message.type !== 'image') return;
-        this.#endReader();
-        this.#options.listener.onImage(message.image);
-      },
-      onError: (why) => console.warn(`The disk of this tab's crashed node could not be read: ${why}`),
-    });
-    this.#reader = reader;
-    reader.post(this.#opening());
-    reader.post({ type: 'pace', ...this.#pace, paused: true });
-    reader.post({ type: 'still', still });
-  }
-
-  #endReader(): void {
-    this.#reader?.terminate();
-    this.#reader = null;
   }
 
   /** Says who may ask this node for other voters or another leader; null: everybody. */
@@ -330,8 +277,7 @@ export class Lab {
 
   /** The name under which an answer will come; null where `done` has been told that none will. */
   #expect(done: (outcome: LabOutcome) => void): number | null {
-    const unable = this.#isStillForGood ? stopped : this.#pending.size >= requestsMax ? busy : null;
-    const refusal = this.#worker === null ? 'crashed' : unable;
+    const refusal = this.#worker === null ? 'crashed' : this.#pending.size >= requestsMax ? busy : null;
     if (refusal !== null) {
       done(refusal);
       return null;
@@ -366,20 +312,11 @@ export class Lab {
     this.#tellOpened();
     for (const answer of waiting) answer('crashed');
     this.watches.loseAll();
-    if (this.#worker === null) this.#readDisk();
-  }
-
-  /** Ends it for good. */
-  close(why: string): void {
-    this.standStill(null);
-    this.crash(why);
   }
 
   /** A new worker on the same disk: the protocol recovers. */
   restart(): void {
-    if (this.#worker !== null) return;
-    this.#endReader();
-    this.#spawn();
+    if (this.#worker === null) this.#spawn();
   }
 
   /** Lives rise from page to page and from restart to restart, whatever the machine's clock says. */
@@ -392,7 +329,6 @@ export class Lab {
   }
 
   #spawn(): void {
-    const { from } = this.#options;
     // A former worker may still have something to say.
     const worker = this.#options.createWorker({
       onMessage: (message) => {
@@ -403,8 +339,7 @@ export class Lab {
       },
     });
     this.#worker = worker;
-    const isFirst = this.#life === 0 && from !== undefined;
-    this.#post({ ...this.#opening(), ...(isFirst ? { from } : {}) });
+    this.#post(this.#opening());
     this.#post({ type: 'pace', ...this.#pace });
     this.#post({ type: 'read', isRead: this.#isRead });
     this.#post({ type: 'administrators', nodes: this.#administrators });
@@ -415,7 +350,6 @@ export class Lab {
     for (const [run, spec] of this.#lies) this.#post({ type: 'lie', run, spec });
     for (const run of this.#runs.values()) this.#post({ type: 'run', run });
     if (this.#pausesAt !== null) this.#post({ type: 'pauseAt', ...this.#pausesAt });
-    if (this.#still !== null) this.#post({ type: 'still', still: this.#still });
   }
 
   #post(message: ToLab): void {
@@ -465,8 +399,6 @@ export class Lab {
         return listener.onReached(message.run);
       case 'trace':
         return listener.onTrace(message.chunk);
-      case 'image':
-        return listener.onImage(message.image);
       case 'headlines':
         return listener.onHeadlines(message);
       case 'failed':

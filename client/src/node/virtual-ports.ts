@@ -3,7 +3,6 @@ import { equalBytes } from '@quorate/shared/core';
 import type { Scheduler } from '../mesh/index.js';
 import { virtualSignature } from '../mesh/virtual-identity.js';
 import type { StoredKeys } from './keys/index.js';
-import { verifyStrictly } from './keys/strict.js';
 import type { Signatures, WorkerClock } from './worker/ports.js';
 
 /* Time and signatures of a lab's worker in virtual time. */
@@ -23,14 +22,11 @@ export function virtualKeys(name: string): StoredKeys {
   return { publicKey: key, privateKey: key };
 }
 
-/** An oracle, the same as that of the mesh. `knowsReal`: what was signed by real keys holds, too. */
-export function virtualSignatures(scheduler: Pick<Scheduler, 'soon'>, knowsReal = false): Signatures {
-  const holds = (publicKey: Uint8Array, bytes: Uint8Array, signature: Uint8Array): boolean =>
-    equalBytes(virtualSignature(publicKey, bytes), signature) ||
-    (knowsReal && verifyStrictly(publicKey, bytes, signature));
+/** An oracle, the same as that of the mesh. */
+export function virtualSignatures(scheduler: Pick<Scheduler, 'soon'>): Signatures {
   return {
     sign: ({ publicKey }, bytes, done) => scheduler.soon(() => done(virtualSignature(publicKey, bytes))),
     verify: (publicKey, bytes, signature, done) =>
-      scheduler.soon(() => done(holds(publicKey, bytes, signature))),
+      scheduler.soon(() => done(equalBytes(virtualSignature(publicKey, bytes), signature))),
   };
 }

@@ -63,7 +63,6 @@ class Wired {
         onWantLink: () => undefined,
         onReached: () => undefined,
         onHeadlines: () => undefined,
-        onImage: () => undefined,
         onTrace: ({ story }) => {
           this.#events.push(...(decodeEvents(story, 1_000_000) as readonly TraceEvent[]));
         },

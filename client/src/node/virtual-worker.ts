@@ -16,13 +16,12 @@ function isCopied({ type }: FromLab | ToLab): boolean {
 /**
  * Starts a lab's worker in this process and in virtual time. Messages are copied, since threads share nothing, and arrive in turns of
  * their own. Once it is terminated nothing more comes of it; what was durable stays on its disk.
- * `knowsReal`: as for `virtualSignatures`. `encode`: how its trace is told.
+ * `encode`: how its trace is told.
  */
 export function startVirtualWorker(
   scheduler: Scheduler,
   disks: VirtualDisks,
   { onMessage, onError }: WorkerEvents,
-  knowsReal = false,
   encode = encodeEvents,
 ): WorkerPort {
   let isAlive = true;
@@ -60,7 +59,7 @@ export function startVirtualWorker(
     findRegistry: (done) => time.soon(() => done(registry)),
     clock: virtualWorkerClock(time),
     wallMs: () => startedAtMs + scheduler.now(),
-    signatures: virtualSignatures(time, knowsReal),
+    signatures: virtualSignatures(time),
     encodeEvents: encode,
   });
   return {

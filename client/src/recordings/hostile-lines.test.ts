@@ -3,7 +3,7 @@ import { mutateValue } from '@quorate/shared/fuzz';
 import { expect, it } from 'vitest';
 import { playSeed } from '../live/simulated-run.js';
 import { RecordedQuorate } from '../room/index.js';
-import { chapterOf } from '../views/recorded/chapter.js';
+import { finishedRunOf } from '../views/recorded/finished-run.js';
 import { readLines, toLines, UnreadableError } from './lines.js';
 import { isTold, type RecordedRun } from './recorded-run.js';
 import { toShiViz } from './shiviz.js';
@@ -14,7 +14,7 @@ const rounds = 80;
 function show(recorded: RecordedRun): void {
   const events = recorded.heard.filter(isTold);
   const quorate = new RecordedQuorate({ ...recorded, id: recorded.run, salvaged: null, events });
-  chapterOf(recorded, quorate.status());
+  finishedRunOf(recorded);
   quorate.safety();
   toShiViz(recorded);
 }

@@ -17,6 +17,7 @@ export const bytesMax = 100_000_000;
 export type Unreadable =
   | { readonly is: 'too-large' }
   | { readonly is: 'no-recording' }
+  | { readonly is: 'web-page' }
   | { readonly is: 'newer'; readonly version: string }
   | { readonly is: 'bad-line'; readonly line: number; readonly why: string };
 

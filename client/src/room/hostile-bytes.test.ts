@@ -207,7 +207,7 @@ describe('a hostile trace', () => {
     const random = seedRandom(7, 'traces');
     const chunks = [[id, 1, 1, 5.5, deflated(story), null]];
     const valid = [
-      encodeFollow('trace', new Map([[id, [1, 4]]]), 3),
+      encodeFollow(new Map([[id, [1, 4]]]), 3),
       encodeValue([systemVersion, { type: 'chunks', chunks }]),
     ];
     for (const frame of valid) expect(readTraceMessage(frame)).not.toBeInstanceOf(Error);

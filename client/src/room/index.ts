@@ -1,7 +1,7 @@
 export { checkName } from './api/checks.js';
 export { Quorate } from './api/quorate.js';
 export { RecordedQuorate } from './api/recorded-quorate.js';
-export { createDocument, type RoomDocument, type RunEntry, RunEntrySchema } from './document/document.js';
+export { createDocument, type RoomDocument } from './document/document.js';
 export { hostKeyOf, isHostKey } from './document/host-key.js';
 export {
   compareVersions,
@@ -19,4 +19,3 @@ export { type KeptLies, KeptLiesSchema, noLies } from './orders/kept-lies.js';
 export { Room } from './room.js';
 export type { PagePort, ToKeep } from './room-options.js';
 export { type TabRecord, TabRecordSchema } from './tabs/roster.js';
-export type { Still } from './trace/images.js';

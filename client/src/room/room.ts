@@ -354,11 +354,6 @@ export class Room {
     );
   }
 
-  /** The public key of a tab that it remembers; null where it has none, or is none. */
-  keyOf(node: NodeId): Uint8Array | null {
-    return this.#presence.roster.get(node)?.publicKey ?? null;
-  }
-
   /** The server has told who is here. */
   setMembers(members: readonly Member[]): void {
     this.links.setMembers(members);
@@ -395,7 +390,7 @@ export class Room {
   leave(): void {
     this.#presence.write({ left: true });
     this.#presence.tellOwnRecord();
-    this.lab?.close(leftTheRoom);
+    this.lab?.crash(leftTheRoom);
     this.#plane.overlay.stop();
     this.#options.mesh.goodbye('leave');
     // A wish for a link would wake it.
@@ -407,7 +402,7 @@ export class Room {
     this.#halted = true;
     this.#plane.overlay.stop();
     this.#options.mesh.close();
-    this.lab?.close('another tab has become this node');
+    this.lab?.crash('another tab has become this node');
   }
 
   #linkChanged(peer: NodeId, isUp: boolean, hasLeft: boolean): void {

@@ -53,7 +53,7 @@ describe('a class in virtual time', () => {
     const waiting = say();
     await lesson.answer(quorate.endRoom());
     expect(await lesson.answer(waiting)).toMatchObject({ code: 'stopped' });
-    expect(await lesson.answer(say())).toMatchObject({ code: 'stopped' });
+    expect(await lesson.answer(say())).toMatchObject({ code: 'not-running' });
   });
 
   test('tells a tab that it was removed, though that happened while its links came up again', async () => {

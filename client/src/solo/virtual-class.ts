@@ -4,7 +4,6 @@ import { VirtualClock, VirtualNetwork, VirtualRelay } from '../mesh/virtual-netw
 import { VirtualDisks } from '../node/virtual-disks.js';
 import { virtualKeys } from '../node/virtual-ports.js';
 import { hostKeyOf } from '../room/index.js';
-import type { HomeNode, TakenHome } from './taken-home.js';
 import { VirtualServer } from './virtual-server.js';
 import { VirtualTab, type VirtualWorld } from './virtual-tab.js';
 
@@ -17,8 +16,6 @@ const stepMs = 10;
 export type VirtualClassOptions = Pick<VirtualWorld, 'fullMeshMax' | 'isFast' | 'onVersion'> & {
   /** Names of the first tabs, all of them different. */
   readonly names?: readonly string[];
-  /** A live room's run: the class goes on with it, whose tabs were there are the class's. */
-  readonly home?: TakenHome;
 };
 
 /**
@@ -33,9 +30,8 @@ export class VirtualClass {
   readonly relay: VirtualRelay;
   readonly #world: VirtualWorld;
 
-  constructor(tabs: number, seed: number, { names: given = [], home, ...options }: VirtualClassOptions = {}) {
-    // Later than all that was told there.
-    this.clock = new VirtualClock(home === undefined ? undefined : Math.ceil(home.dateMs) + 1_000);
+  constructor(tabs: number, seed: number, { names: given = [], ...options }: VirtualClassOptions = {}) {
+    this.clock = new VirtualClock();
     const chance = seedRandom(seed, 'class');
     const random = (): number => nextFloat(chance);
     this.network = new VirtualNetwork(this.clock);
@@ -44,12 +40,10 @@ export class VirtualClass {
     this.relay.delayMs = () => 1 + 4 * random();
     this.server = new VirtualServer(this.clock, random);
     const names = Array.from({ length: tabs }, (_, i) => given[i] ?? `tab ${i + 1}`);
-    const nodes = home?.nodes.filter(({ was }) => was !== 'closed');
-    const hostsKey = nodes?.[0]?.publicKey ?? virtualKeys(names[0] ?? '').publicKey;
+    const hostsKey = virtualKeys(names[0] ?? '').publicKey;
     this.#world = {
       ...options,
-      code: home?.room ?? classCode,
-      home: home ?? null,
+      code: classCode,
       seed,
       clock: this.clock,
       network: this.network,
@@ -58,9 +52,7 @@ export class VirtualClass {
       disks: new VirtualDisks(() => 0.5 + 2 * random()),
       hostKey: hostKeyOf(nodeIdOf(hostsKey)),
     };
-    this.tabs =
-      nodes?.map((node: HomeNode) => new VirtualTab(node.name, this.#world, node)) ??
-      names.map((name) => new VirtualTab(name, this.#world));
+    this.tabs = names.map((name) => new VirtualTab(name, this.#world));
     this.tabs[0]?.found();
   }
 
@@ -80,7 +72,7 @@ export class VirtualClass {
 
   /** Opens a page that only watches: it is no node, and not among the tabs. */
   watch(): VirtualTab {
-    const page = new VirtualTab('Watching', this.#world, 'watching');
+    const page = new VirtualTab('Watching', this.#world, true);
     page.open();
     return page;
   }
@@ -117,15 +109,7 @@ export class VirtualClass {
 
 /** A class of so many tabs, all of them open and linked to each other as far as rooms of this size are. */
 export function virtualClass(tabs: number, seed: number, options?: VirtualClassOptions): VirtualClass {
-  return gathered(new VirtualClass(tabs, seed, options));
-}
-
-/** The class that goes on with a live room's run, which stands still as it did there. */
-export function classFromHome(home: TakenHome, seed: number): VirtualClass {
-  return gathered(new VirtualClass(0, seed, { home, isFast: true }));
-}
-
-function gathered(made: VirtualClass): VirtualClass {
+  const made = new VirtualClass(tabs, seed, options);
   for (const tab of made.tabs) {
     tab.open();
     made.advance(100);

@@ -1,5 +1,4 @@
-import { assert, type NodeId, nextFloat, nextInt, type RandomState, seedRandom } from '@quorate/shared/core';
-import { DiskError, fillDisk } from '@quorate/shared/host';
+import { type NodeId, nextFloat, nextInt, type RandomState, seedRandom } from '@quorate/shared/core';
 import { encodeEvents, encodeEventsHere, nodeIdOf } from '@quorate/shared/wire';
 import { type ConnectionEvents, createMesh, type IdentityPort, type Mesh } from '../mesh/index.js';
 import { virtualSignature } from '../mesh/virtual-identity.js';
@@ -9,7 +8,7 @@ import type {
   VirtualNetwork,
   VirtualRelay,
 } from '../mesh/virtual-network.js';
-import { type BeganFrom, type Held, Lab, type LabListener, readHeld } from '../node/index.js';
+import { Lab, type LabListener } from '../node/index.js';
 import type { StoredKeys } from '../node/keys/index.js';
 import type { VirtualDisks } from '../node/virtual-disks.js';
 import { virtualKeys, virtualSignatures } from '../node/virtual-ports.js';
@@ -23,19 +22,14 @@ import {
   type PagePort,
   Quorate,
   Room,
-  type RoomDocument,
   type RoomVersion,
   type Signer,
   type TabRecord,
   type ToKeep,
 } from '../room/index.js';
-import { crashedByButton } from '../room/lab/lab-plane.js';
-import { type HomeNode, idOf, type TakenHome } from './taken-home.js';
 import { VirtualLife } from './virtual-life.js';
 import type { VirtualSeat, VirtualServer } from './virtual-server.js';
 
-/** No page was opened so often. */
-const liveGenerationsMax = 1_000_000;
 const noSecrets = { lies: noLies, answers: noAnswers };
 /** Within so long a page that wakes up finds out that another has become its node: its lease is renewed as often. */
 const learnsWithinMs = 2_000;
@@ -53,8 +47,6 @@ export type VirtualWorld = {
   readonly disks: VirtualDisks;
   /** The beginning of the host's id, as the link has it. */
   readonly hostKey: string | null;
-  /** The live room's run that the class goes on with; null where it begins with nothing. */
-  readonly home: TakenHome | null;
   /** Up to so many tabs each is linked to all; undefined: as live rooms do. */
   readonly fullMeshMax?: number | undefined;
   /** Nobody measures what travels: it need not be short. */
@@ -87,8 +79,6 @@ export class VirtualTab {
   /** Its page goes on once it was removed, as no honest page does. */
   isDefiant = false;
   readonly #world: VirtualWorld;
-  readonly #from: HomeNode | null;
-  readonly #held: Held | null;
   #keys: StoredKeys;
   #id: NodeId;
   readonly #chance: RandomState;
@@ -106,16 +96,11 @@ export class VirtualTab {
   #former: OpenPage | null = null;
   #haltedAtMs = Number.POSITIVE_INFINITY;
 
-  /** `from`: what its node goes on from. */
-  constructor(name: string, world: VirtualWorld, from: HomeNode | 'watching' | null = null) {
+  constructor(name: string, world: VirtualWorld, isWatching = false) {
     this.name = name;
-    this.isWatching = from === 'watching';
+    this.isWatching = isWatching;
     this.#world = world;
-    this.#from = from === 'watching' ? null : from;
-    const held = this.#from?.held ?? null;
-    this.#held = held === null ? null : readHeld(held);
-    this.#keys = this.#from === null ? virtualKeys(name) : keysOf(this.#from);
-    this.#tabs = world.home?.nodes.filter(({ was }) => was === 'closed').map(recordOf) ?? [];
+    this.#keys = virtualKeys(name);
     this.#id = nodeIdOf(this.#keys.publicKey);
     this.#chance = seedRandom(world.seed, name);
   }
@@ -163,21 +148,10 @@ export class VirtualTab {
       publicKey,
       sign: (bytes, done) => done(virtualSignature(publicKey, bytes)),
     };
-    foundRoom(signer, this.#firstDocument(), (version) => {
+    const { code, clock } = this.#world;
+    foundRoom(signer, createDocument(code, this.id, clock.dateMs()), (version) => {
       this.#version = version;
     });
-  }
-
-  #firstDocument(): RoomDocument {
-    const { code, clock, home } = this.#world;
-    const document = createDocument(code, this.id, clock.dateMs());
-    if (home === null) return document;
-    const { hiddenWords } = home;
-    // Who lied there is honest here.
-    const revealed = home.run.revealed.map((liar) => ({ ...liar, ended: true }));
-    // What it went on from is not here, and whoever was in no group is not, either.
-    const run = { ...home.run, group: null, salvaged: null, until: null, revealed };
-    return { ...document, pace: run.pace, runs: [run], hiddenWords };
   }
 
   /** Opens the tab, or opens it again: then it is the same node, with what it had kept. Without its disk it is a new one. */
@@ -209,8 +183,6 @@ export class VirtualTab {
     const quorate = new Quorate();
     this.#page = { life, events, connections, mesh, room, quorate, seat };
     room.trace.look(this.shown);
-    this.#remember(room);
-    if (this.#generation === 1 && this.#from?.was === 'crashed') this.#leaveCrashed(room);
     relay.cutOff.delete(this.id);
     // A tab that has been seen in the room must be able to come back.
     const enter = life.within(() => {
@@ -219,28 +191,6 @@ export class VirtualTab {
     });
     if (room.lab === null) life.soon(enter);
     else room.lab.opened(enter);
-  }
-
-  /** Nothing of its node is left but its disk. */
-  #leaveCrashed({ lab }: Room): void {
-    lab?.crash(crashedByButton);
-    const { disks, clock } = this.#world;
-    const opened = disks.open(this.id, {}, (_, run) => {
-      clock.soon(run);
-      return () => undefined;
-    });
-    if (opened instanceof DiskError) throw opened;
-    if (this.#held !== null)
-      fillDisk(opened.disk, this.#held.disk, (error) => assert(error === null, 'a new disk takes it'));
-  }
-
-  /** As a page that has been there all the time. */
-  #remember(room: Room): void {
-    for (const node of this.#world.home?.nodes ?? [])
-      room.trace.remember(
-        idOf(node),
-        node.told.map(([life, number, wallMs, story]) => ({ life, number, wallMs, story, noise: null })),
-      );
   }
 
   /** The tab is closed: it can still say goodbye. */
@@ -443,59 +393,23 @@ export class VirtualTab {
       isHidden: () => this.isHidden,
       onVisibility: (listener) => this.#visibility.add(life.within(listener)),
       verify: (key, bytes, signature, done) =>
-        this.#aMoment(life, () =>
-          virtualSignatures(life, this.#world.home !== null).verify(key, bytes, signature, done),
-        ),
+        this.#aMoment(life, () => virtualSignatures(life).verify(key, bytes, signature, done)),
     };
   }
 
   #createLab(life: VirtualLife, listener: LabListener): Lab {
-    const { code, disks, home, isFast } = this.#world;
+    const { code, disks, isFast } = this.#world;
     const encode = isFast === true ? encodeEventsHere : encodeEvents;
     return new Lab({
       self: this.id,
       room: code,
       keys: this.#keys,
-      // Above those that its node had when it was live.
-      fence: { generation: this.#generation + (home === null ? 0 : liveGenerationsMax) },
+      fence: { generation: this.#generation },
       returning: this.#generation > 1,
       listener,
-      from: this.#generation === 1 ? this.#beganFrom() : undefined,
-      createWorker: (events) => startVirtualWorker(life, disks, events, home !== null, encode),
+      createWorker: (events) => startVirtualWorker(life, disks, events, encode),
       scheduler: life,
       random: () => this.#random(),
     });
   }
-
-  #beganFrom(): BeganFrom | undefined {
-    if (this.#held === null) return undefined;
-    const others = this.#world.home?.nodes.filter(({ was }) => was === 'here') ?? [];
-    return { ...this.#held, peers: others.map(idOf) };
-  }
-}
-
-/** Only its public key came along: an oracle signs for it. */
-function keysOf({ publicKey }: HomeNode): StoredKeys {
-  const key = publicKey.slice();
-  return { publicKey: key, privateKey: key };
-}
-
-/** A tab that is not there, as those know it that are. */
-function recordOf(node: HomeNode): TabRecord {
-  return {
-    id: idOf(node),
-    publicKey: node.publicKey.slice(),
-    name: node.name,
-    joinedMs: 0,
-    stamp: 1,
-    watching: false,
-    hidden: false,
-    left: false,
-    lab: 'running',
-    browser: '',
-    answered: 0,
-    replayed: null,
-    enlarged: null,
-    links: [],
-  };
 }

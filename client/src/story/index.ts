@@ -10,7 +10,6 @@ export {
 export { type BroadcastHeadline, broadcastHeadline, tellsAlone } from './broadcast.js';
 export { type CutLinks, type Parting, partingOf } from './cuts.js';
 export { type DecisionHeadline, decisionHeadline } from './decision.js';
-export { type Election, electionOf, type Goal, goalsFrom, placeOfSetback, type Setback } from './goals.js';
 export { type Headline, headlineOf, leadersOf, newsMs, type Quorum } from './headline.js';
 export { type Branch, type History, historyOf, type Piece } from './history.js';
 export { type Island, islandsOf } from './islands.js';
@@ -38,4 +37,4 @@ export {
 } from './steps.js';
 export { hear, hearEnd, hearReturn, type Story } from './story.js';
 export { type Stretch, stretchesOf } from './stretches.js';
-export { hasWord, isSameRequest, type Word } from './word.js';
+export { hasWord, type Word } from './word.js';

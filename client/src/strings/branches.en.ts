@@ -3,7 +3,6 @@ export const branchesEn = {
   title: 'Ways it has gone',
   goOn: 'Go on from here',
   goOnTitle: 'Another way begins at this moment. This one stays as it is.',
-  wasInClass: 'That was in class. It can go on from where it was taken home, and from any moment since.',
   undo: 'Take back',
   without: 'Without…',
   withoutTitle: 'The same once more, but for one thing that you did',
@@ -33,6 +32,14 @@ export const branchesEn = {
   },
   damaged:
     'This address is cut short or damaged, so the lab begins anew. Copy all of it once more, or ask for it again.',
+  otherVersion: (version: string) =>
+    `This link was made with Quorate ${version}. It may give a different result in this version.`,
+  removed: {
+    savedRun:
+      'This link contains a run or homework saved from a class, which Quorate no longer opens. Ask your teacher for a recording, or try the exercises below.',
+    earlierRun:
+      'This link points to a moment in an earlier run, which Quorate no longer shows. The latest run is shown instead.',
+  },
   see: 'See it',
   onTheWay: 'All that has happened is played once more…',
   farEnough: 'Stop here',

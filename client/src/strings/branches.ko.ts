@@ -5,7 +5,6 @@ export const branchesKo: typeof branchesEn = {
   title: '지금까지의 갈래',
   goOn: '여기서부터 계속',
   goOnTitle: '이 순간에서 새 갈래가 시작됩니다. 지금 갈래는 그대로 남습니다.',
-  wasInClass: '수업 때의 일이에요. 집에 가져온 순간이나 그 뒤부터 이어 갈 수 있어요.',
   undo: '되돌리기',
   without: '이것 없이…',
   withoutTitle: '내가 한 일 하나만 빼고 똑같이 다시',
@@ -35,6 +34,14 @@ export const branchesKo: typeof branchesEn = {
   },
   damaged:
     '주소가 잘렸거나 손상되어 처음부터 시작합니다. 주소 전체를 다시 복사하거나 다시 보내 달라고 하세요.',
+  otherVersion: (version) =>
+    `Quorate ${version} 버전에서 만든 링크입니다. 이 버전에서는 결과가 다를 수 있습니다.`,
+  removed: {
+    savedRun:
+      '수업에서 저장한 실행이나 숙제가 담긴 링크입니다. 이 기능은 더 이상 지원하지 않습니다. 선생님께 실행 기록 파일을 받거나 아래 연습 문제를 풀어 보세요.',
+    earlierRun:
+      '이전 실행의 한 시점을 가리키는 링크입니다. 이 기능은 더 이상 지원하지 않아 마지막 실행을 표시합니다.',
+  },
   see: '보기',
   onTheWay: '지금까지 일어난 일을 다시 돌리는 중이에요…',
   farEnough: '여기서 멈추기',

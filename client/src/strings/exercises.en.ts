@@ -26,22 +26,18 @@ export const exercisesEn = {
   again: 'Begin again',
   next: 'Next',
   hint: 'Hint',
-  save: 'Take it home',
+  save: 'Save offline copy',
   saveTitle: 'One file, which opens on any computer, without a network',
   unread: {
     damaged: (_version: string): string => 'A part of this line is missing. Ask for it again.',
     otherTask: (_version: string): string =>
-      'This answers something else. Homework is read by the file that you saved for it, exercises by the solo lab.',
-    otherName: (_version: string): string => 'This line was written under another name.',
+      'This line is not for one of the exercises. Homework set from a live run is no longer supported.',
     otherVersion: (version: string): string =>
       `Version ${version} of Quorate wrote this. Read it with that one.`,
     tooMany: (_version: string): string => 'These are too many at once. Paste the rest by itself.',
   },
-  sameAs: (names: string, more: number) =>
-    `The very same moves at the same moments as ${names}${more > 0 ? ` and ${more} more` : ''}`,
   tooLong: 'That is enough. Begin again.',
-  isGone:
-    'The page can’t be loaded any more: the laptop that it came from has left. Open the file that you took home.',
+  isGone: 'The page can’t be loaded any more: the laptop that it came from has left. Open your offline copy.',
   handIn: 'For your teacher',
   handInFirst: 'Write why it worked.',
   classOf: (name: string) => `${name}’s class`,

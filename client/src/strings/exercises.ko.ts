@@ -16,19 +16,17 @@ export const exercisesKo: typeof exercisesEn = {
   again: '처음부터',
   next: '다음 문제',
   hint: '힌트',
-  save: '집에 가져가기',
+  save: '오프라인 파일로 저장',
   saveTitle: '네트워크 없이 어느 컴퓨터에서나 열리는 파일 하나입니다',
   unread: {
     damaged: () => '이 줄은 일부가 빠져 있습니다. 다시 받아 주세요.',
-    otherTask: () =>
-      '다른 문제의 답입니다. 숙제는 그때 저장한 파일에서, 연습 문제는 혼자 하는 실험실에서 읽으세요.',
-    otherName: () => '다른 이름으로 쓴 답입니다.',
+    otherTask: () => '연습 문제의 답이 아닙니다. 수업 중에 만든 숙제는 더 이상 지원하지 않습니다.',
     otherVersion: (version) => `Quorate ${version} 버전에서 쓴 답입니다. 그 버전으로 읽으세요.`,
     tooMany: () => '한꺼번에 너무 많습니다. 나머지는 따로 붙여 넣으세요.',
   },
-  sameAs: (names, more) => `${names}${more > 0 ? ` 외 ${more}명` : ''}의 답과 한 일도, 시각도 똑같습니다`,
   tooLong: '충분히 했습니다. 처음부터 다시 하세요.',
-  isGone: '페이지를 더 불러올 수 없습니다. 페이지를 보내던 노트북이 떠났습니다. 집에 가져간 파일을 여세요.',
+  isGone:
+    '페이지를 더 불러올 수 없습니다. 페이지를 보내던 노트북이 떠났습니다. 저장해 둔 오프라인 파일을 여세요.',
   handIn: '선생님께 보내기',
   handInFirst: '왜 그렇게 되었는지 쓰세요.',
   classOf: (name) => `${name}의 반`,

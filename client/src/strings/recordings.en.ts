@@ -40,6 +40,8 @@ export const recordingsEn = {
         return 'This file is too large to be a run that was saved here. Open another one.';
       case 'no-recording':
         return 'The first line is not that of a saved run. Open a file that was saved from a Stage, or a scenario.';
+      case 'web-page':
+        return 'This file is a web page, not a recording. Offline copies and homework files from older versions work on their own: open the file directly in a browser.';
       case 'newer':
         return `This file was saved by version ${problem.version}, which tells more than this page understands. Open it in that version.`;
       case 'bad-line':

@@ -39,6 +39,8 @@ export const recordingsKo: typeof recordingsEn = {
         return '파일이 너무 큽니다. 여기서 저장한 실행이 아닙니다. 다른 파일을 여세요.';
       case 'no-recording':
         return '첫 줄이 저장된 실행의 첫 줄이 아닙니다. 한눈에 보기에서 저장한 파일이나 시나리오를 여세요.';
+      case 'web-page':
+        return '실행 기록이 아니라 웹 페이지 파일입니다. 오프라인 파일이나 예전 버전의 숙제 파일은 브라우저에서 바로 여세요.';
       case 'newer':
         return `버전 ${problem.version}에서 저장한 파일이라 이 페이지가 다 이해하지 못합니다. 그 버전에서 여세요.`;
       case 'bad-line':

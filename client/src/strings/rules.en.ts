@@ -12,8 +12,6 @@ export const rulesEn = {
   wordsTyping: 'Everybody may write others',
   end: 'End the room…',
   endSure: 'This closes the room for everybody. It can’t be undone.',
-  endOffers: 'Every phone then offers to take the class home.',
-  endLeavesNothing: 'Nothing runs, so there is nothing to take home.',
   endYes: 'End it for good',
   endNo: 'Keep it',
 };

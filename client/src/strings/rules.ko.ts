@@ -10,8 +10,6 @@ export const rulesKo: typeof rulesEn = {
   wordsTyping: '다른 단어도 쓸 수 있음',
   end: '방 끝내기…',
   endSure: '모두에게서 이 방이 닫힙니다. 되돌릴 수 없습니다.',
-  endOffers: '그러면 모든 휴대폰에 ‘집에 가져가기’가 뜹니다.',
-  endLeavesNothing: '실행 중인 것이 없어서 집에 가져갈 것이 없습니다.',
   endYes: '완전히 끝내기',
   endNo: '그대로 두기',
 };

@@ -8,7 +8,6 @@ import { decisionStoryEn } from './decision-story.en.js';
 import { evidenceEn } from './evidence.en.js';
 import { exercisesEn } from './exercises.en.js';
 import { goneEn } from './gone.en.js';
-import { animalsEn, homeEn } from './home.en.js';
 import { islandsEn } from './islands.en.js';
 import { broadcastDetailEn, chatEn, deliveriesEn, notShownEn, panelsEn, recordEn, stepEn } from './lab.en.js';
 import { liesEn } from './lies.en.js';
@@ -48,8 +47,6 @@ export const runEn = {
   beNode: beNodeEn,
   recordings: recordingsEn,
   branches: branchesEn,
-  home: homeEn,
-  animals: animalsEn,
 
   record: recordEn,
   panels: panelsEn,

@@ -8,7 +8,6 @@ import { decisionStoryKo } from './decision-story.ko.js';
 import { evidenceKo } from './evidence.ko.js';
 import { exercisesKo } from './exercises.ko.js';
 import { goneKo } from './gone.ko.js';
-import { animalsKo, homeKo } from './home.ko.js';
 import { islandsKo } from './islands.ko.js';
 import { josa } from './josa.js';
 import { broadcastDetailKo, chatKo, deliveriesKo, notShownKo, panelsKo, recordKo, stepKo } from './lab.ko.js';
@@ -50,8 +49,6 @@ export const runKo: RunStrings = {
   beNode: beNodeKo,
   recordings: recordingsKo,
   branches: branchesKo,
-  home: homeKo,
-  animals: animalsKo,
 
   record: recordKo,
   panels: panelsKo,

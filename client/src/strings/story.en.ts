@@ -31,7 +31,6 @@ export const storyEn = {
   now: 'now',
   past: 'before',
   goOn: 'Go on',
-  earlierRuns: 'Earlier runs',
   wallPast: 'The wall shows what was before.',
   earlier: (count: number) => `${num(count)} earlier ${count === 1 ? 'moment' : 'moments'}`,
   later: (count: number) => `${num(count)} later`,

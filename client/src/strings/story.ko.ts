@@ -29,7 +29,6 @@ export const storyKo: typeof storyEn = {
   now: '지금',
   past: '지난 일',
   goOn: '계속하기',
-  earlierRuns: '지난 실행',
   wallPast: '앞 화면은 지난 일을 보여 줍니다.',
   earlier: (count) => `앞선 순간 ${num(count)}개`,
   later: (count) => `이후 ${num(count)}개`,

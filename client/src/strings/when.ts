@@ -6,8 +6,8 @@ export function when(atMs: number): string {
   return new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format(atMs);
 }
 
-/** The time of day of such a moment: `10:32`, or `10:32:05`. */
-export function timeOfDay(atMs: number, timeStyle: 'short' | 'medium' = 'short'): string {
+/** The time of day of such a moment: `10:32`. */
+export function timeOfDay(atMs: number): string {
   const locale = language.value === 'en' ? 'en-GB' : language.value;
-  return new Intl.DateTimeFormat(locale, { timeStyle }).format(atMs);
+  return new Intl.DateTimeFormat(locale, { timeStyle: 'short' }).format(atMs);
 }

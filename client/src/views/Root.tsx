@@ -166,11 +166,6 @@ function ProblemPage() {
   const isOver = problem?.code === 'ended';
   const name = isOver ? new URLSearchParams(location.search).get('name') : null;
   const isOut = problem?.code === 'removed';
-  // A class of one's own has no time any more once it has ended.
-  const isLiveEnd = isOver && app.lab === null;
-  useEffect(() => {
-    if (isLiveEnd) loadRunScreens(app.room);
-  }, [isLiveEnd]);
   return (
     <main class="front">
       <h1>{problem === null ? text.problem.title : headingOf(problem)}</h1>
@@ -179,13 +174,12 @@ function ProblemPage() {
           <p class="what" role="alert">
             {text.errors[problem.code]}
           </p>
-          {isLiveEnd && <RunScreen view="left" />}
           <ProblemDetail problem={problem} asked={asked} />
         </>
       )}
       <div class="buttons">
         {name !== null && (
-          <a class="button" href={`?${new URLSearchParams({ host: '1', name })}`}>
+          <a class="button main" href={`?${new URLSearchParams({ host: '1', name })}`}>
             {text.problem.openNew}
           </a>
         )}
@@ -195,7 +189,7 @@ function ProblemPage() {
           </a>
         )}
         <a
-          class={!isOver && !isOut ? 'button main' : 'button'}
+          class={name === null && !isOut ? 'button main' : 'button'}
           href={asked === null ? './' : `?room=${encodeURIComponent(asked)}`}
         >
           {text.problem.again}

@@ -42,9 +42,6 @@ const shownBy = {
   wall: 'Wall',
   exercise: 'Exercise',
   keys: 'Keys',
-  home: 'TakeHome',
-  left: 'TakeHomeAtEnd',
-  answers: 'HomeworkAnswers',
   refused: 'RefusedList',
   size: 'ClassSize',
   notices: 'RoomNotices',
@@ -63,7 +60,7 @@ export function RunScreen(props: { readonly view: keyof typeof shownBy }) {
   const Around = isPanel ? 'section' : 'main';
   if (screens === null || screens === 'missing')
     // Parts of a screen leave it to the screen to say so.
-    return ['notices', 'rules', 'size', 'replays', 'groups', 'mesh', 'left'].includes(props.view) ? null : (
+    return ['notices', 'rules', 'size', 'replays', 'groups', 'mesh'].includes(props.view) ? null : (
       <Around class={isPanel ? 'panel start' : 'front'}>
         <p class="what" role={screens === null ? 'status' : 'alert'}>
           {/* Not tried again: browsers remember that an import has failed for as long as the page is there. */}

@@ -13,7 +13,6 @@ import type {
   Status,
 } from '../api/types.js';
 import type { RecordedRun } from '../recordings/index.js';
-import type { Goal, Setback } from '../story/index.js';
 
 /** A fault that is on, and how many messages it has touched. */
 export type ActiveFault = { readonly id: string; readonly fault: Fault; readonly touched: number };
@@ -64,60 +63,21 @@ export type Exercising = {
   readonly tries: number;
 };
 
-/** What somebody has solved at home. `address`: where to see it again. */
+/** What somebody has solved. `address`: where to see it again. */
 export type HandedIn = {
-  /** Null: the homework of this very page. */
-  readonly exercise: string | null;
+  readonly exercise: string;
   readonly name: string;
   readonly why: string;
   readonly address: string;
   /** Whether these moves solve it; null while that is not known. */
   readonly isSolved: boolean | null;
-  /** Others who have done just the same at the very same moments: nobody does that by chance. */
-  readonly sameAs: readonly string[];
 };
 
 /** A line that was pasted, and is no answer for this page: whose, why, and which version has written it. */
 type Unread = {
   readonly name: string;
-  readonly because: 'damaged' | 'otherTask' | 'otherName' | 'otherVersion' | 'tooMany';
+  readonly because: 'damaged' | 'otherTask' | 'otherVersion' | 'tooMany';
   readonly version: string;
-};
-
-/** What a teacher sets. `note`: in the teacher's words. */
-export type SetHomework = { readonly goal: Goal; readonly note: string };
-
-/** What such a page says, in the language of whoever takes it home. */
-export type HomeTexts = {
-  readonly animals: readonly string[];
-  readonly runs: string;
-  readonly late: string;
-  readonly gone: string;
-  readonly noScriptsLink: string;
-};
-
-/** A time that a run stood still; since when, ms since 1970. */
-export type StoodStill = {
-  readonly key: string;
-  readonly sinceMs: number;
-  /** This tab's name at home. */
-  ownAnimal(animals: readonly string[]): string;
-};
-
-/** `still`: the key of one of `stills`; null: as it stands still now. */
-export type HomeOptions = { readonly homework?: SetHomework | null; readonly still?: string | null };
-
-/** A run that stands still, as a page of its own that goes on from there. */
-export type SavedHome = {
-  /** This tab's name there. */
-  readonly name: string;
-  /** The page, until this one is closed: an address to save. */
-  readonly file: string;
-  readonly fileName: string;
-  /** An address where it is open for everybody; null where the server was told of none. */
-  readonly link: string | null;
-  /** Those who are not there: their tabs were closed, or asleep. */
-  readonly away: readonly string[];
 };
 
 /** A class of one's own, where everybody else does what is pressed here. */
@@ -169,30 +129,16 @@ export interface AnswersDesk {
   readAnswers(pasted: string): void;
 }
 
-export interface HomeworkDesk extends AnswersDesk, SetHomework {
-  readonly standing: ReadonlySignal<'open' | 'reached' | 'lost'>;
-  /** What has kept the class that is shown from the goal last. */
-  readonly setback: ReadonlySignal<Setback | null>;
-  /** So many tries have failed, in all branches and before it was begun again. */
-  readonly failures: ReadonlySignal<number>;
-  /** Goes back to where everybody begins. */
-  again(): void;
-}
-
 /** It is played with freely, and any moment of it can be gone on from once more. */
 export interface FreeLab extends AlonePages {
   readonly exercise: null;
   readonly tabs: number;
-  /** Null where nobody has set any. */
-  readonly homework: HomeworkDesk | null;
   /** In the order in which they were begun. */
   readonly branches: ReadonlySignal<readonly Branch[]>;
   /** The class has gone on for longer than the page's address can hold: that stays at its last moment. */
   readonly isTooLong: ReadonlySignal<boolean>;
   /** By how much the class's clock, which `quorate` tells, is behind this page's. */
   behindMs(): number;
-  /** When the class that is shown has begun, by this page's clock. What was before is the past of a live room, and can't go on here. */
-  beganMs(): number;
   /** What has changed the course of the one that is shown, the newest last. */
   done(): readonly Done[];
   /** It is to stand still as soon as one more rule is broken. */
@@ -227,10 +173,8 @@ export interface App {
   /** The thing that joining waits for, in words; null when it does not wait. */
   readonly progress: ReadonlySignal<string | null>;
   readonly room: ReadonlySignal<RoomInfo | null>;
-  /** The status of the run that this tab looks at; of an earlier one, while that is told again. */
+  /** The status of the run that this tab looks at. */
   readonly status: ReadonlySignal<Status>;
-  /** The same as it is now, whatever is told again. */
-  readonly statusNow: ReadonlySignal<Status>;
   /** The groups that run, by their numbers; none where one run is the whole room's. */
   readonly groups: ReadonlySignal<readonly GroupInfo[]>;
   /** The room that this page's address invites to, with the host's key where the link has it; null where it names none. */
@@ -265,12 +209,6 @@ export interface App {
   /** Answers it: leaves this room, and opens another under the same name. */
   openNew(): Promise<void>;
   leave(): Promise<void>;
-  /** Has `status` tell of an earlier run; null: of now. */
-  retell(status: Status | null): void;
-  /** Makes a page of the run that stands still; null where nothing runs that could. */
-  readonly takeHome: ((texts: HomeTexts, options?: HomeOptions) => Promise<SavedHome>) | null;
-  /** The last times that runs stood still, the newest last. */
-  stills(): readonly StoodStill[];
   /** "Where am I?": flashes this tab's disc on every Stage. */
   flash(): void;
   /** Has every wall show this while of a run once more, where this tab is host or co-host; null: what is now. */

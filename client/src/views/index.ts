@@ -8,19 +8,14 @@ export type {
   Exercising,
   FreeLab,
   HandedIn,
-  HomeOptions,
-  HomeTexts,
-  HomeworkDesk,
   KeptName,
   Notice,
   Problem,
-  SavedHome,
   SoloLab,
-  StoodStill,
 } from './app.js';
 export type { NodeRun } from './be-node/BeNode.js';
 export { mountNode } from './be-node/mount.js';
-export { type LookedAt, lookAt, lookedAt } from './branches/looked-at.js';
+export { lookAt, lookedAt } from './branches/looked-at.js';
 export { type CheckPage, mountCheck } from './check/mount.js';
 export { keepAwake, staysOn } from './keep-awake.js';
 export { mount } from './mount.js';

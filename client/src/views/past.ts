@@ -1,11 +1,10 @@
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { kindOf, type TraceEvent } from '@quorate/shared/trace';
-import type { Status } from '../api/types.js';
 import type { Moment } from '../story/index.js';
 import type { ActiveFault } from './app.js';
 import { labAt, localOf, type ViewClock } from './model/clock.js';
 import type { Heard, Recording } from './model/recording.js';
-import { heardMax, type ViewState } from './model/state.js';
+import type { ViewState } from './model/state.js';
 
 /** A moment that is shown in the place of now, on both clocks. */
 export type PastView = {
@@ -17,16 +16,8 @@ export type PastView = {
   readonly outcome: Moment | null;
 };
 
-/** A run that is over, as it was at its end, and all that was heard of it. */
-export type Chapter = {
-  readonly status: Status;
-  readonly view: ViewState;
-  readonly endMs: number;
-  readonly of: Recording;
-};
-
-/** One that was over before this page looked, as far as its nodes have told of it since: `earlier-run.ts` makes a chapter of it. */
-export type EarlierRun = { readonly status: Status; readonly events: readonly TraceEvent[] };
+/** A run loaded from a recording: its final view, its end in cluster time, and all of its events. */
+export type FinishedRun = { readonly view: ViewState; readonly endMs: number; readonly of: Recording };
 
 /** Changes of the faults that are remembered. */
 const faultsMax = 500;
@@ -38,10 +29,8 @@ export class Past {
   /** Null while now is shown. */
   readonly shown: ReadonlySignal<PastView | null>;
   readonly #shown: Signal<PastView | null> = signal(null);
-  /** Earlier runs, the oldest first. */
-  readonly chapters: Signal<readonly (Chapter | EarlierRun)[]> = signal([]);
-  /** The one that somebody has gone back to; null: what is looked at is on, or was on last. */
-  readonly chapter: Signal<Chapter | null> = signal(null);
+  /** The recording that this page shows; null on a page with a cluster. */
+  readonly finished: Signal<FinishedRun | null> = signal(null);
   readonly #changed: () => void;
   #recording: { readonly run: string; readonly of: Recording } | null = null;
   #clock: ViewClock | null = null;
@@ -58,7 +47,7 @@ export class Past {
   /** This run is looked at. Another than before has another past. */
   begin(run: string | null, newRecording: (run: string) => Recording): void {
     if (run === null || this.#recording?.run === run) return;
-    if (this.chapter.peek() === null) this.show(null);
+    if (this.finished.peek() === null) this.show(null);
     this.#recording = { run, of: newRecording(run) };
   }
 
@@ -88,49 +77,14 @@ export class Past {
     this.#clock = better;
     const shown = this.#shown.peek();
     // Who opens a wall now hears only bit by bit what it is to show.
-    if (shown !== null && this.#replay === null && this.chapter.peek() === null)
+    if (shown !== null && this.#replay === null && this.finished.peek() === null)
       this.#show(labAt(better, shown.localMs), shown.outcome);
     return { clock: better, story: of.viewAt(better, nowMs).story };
   }
 
-  /** Another run is looked at from now on. The one before, whose last status this was, is a chapter: unless it was a group's, of which several are on. */
-  endRun(view: ViewState, status: Status | null, nowMs: number): void {
-    const recording = this.#recording;
-    if (recording === null || view.run !== recording.run) return;
-    if (status?.run !== recording.run || status.group !== null) return;
-    this.#keep({ status, view, endMs: labAt(view.clock, nowMs), of: recording.of });
-  }
-
-  /** All that was heard of the run that is told: the one that is looked at, or an earlier one. */
+  /** All events of the run that is shown. */
   get heard(): readonly Heard[] {
-    return (this.chapter.peek() ?? this.#recording)?.of.heard ?? [];
-  }
-
-  /** Takes what is told of a run that was over before this page looked. */
-  recordEarlier(status: Status, news: readonly TraceEvent[]): void {
-    const known = this.chapters.value.find((run) => run.status.run === status.run);
-    if (known === undefined) this.#keep({ status, events: news });
-    else if ('events' in known) this.#keep({ status, events: [...known.events, ...news] }, known);
-  }
-
-  #keep(run: Chapter | EarlierRun, inPlaceOf?: EarlierRun): void {
-    const { value } = this.chapters;
-    const runs =
-      inPlaceOf === undefined ? [...value, run] : value.map((each) => (each === inPlaceOf ? run : each));
-    // All together are an hour, too: that is a hundred megabytes.
-    while (
-      runs.reduce((sum, each) => sum + ('events' in each ? each.events.length : each.of.heard.length), 0) >
-      heardMax
-    )
-      runs.shift();
-    this.chapters.value = runs;
-  }
-
-  /** Goes back to an earlier run; null: to the one that is looked at. */
-  open(chapter: Chapter | null): void {
-    if (this.chapter.peek() === chapter) return;
-    this.show(null);
-    this.chapter.value = chapter;
+    return (this.finished.peek() ?? this.#recording)?.of.heard ?? [];
   }
 
   /** These faults are on from now on. */
@@ -178,11 +132,11 @@ export class Past {
     this.#changed();
   }
 
-  /** The run that is looked at, or the earlier one that somebody has gone back to, as it was then; null where nothing was heard. */
+  /** The run that is looked at as it was then; null where nothing was heard. */
   #at(labMs: number): Pick<PastView, 'view' | 'localMs'> | null {
-    const chapter = this.chapter.peek();
-    const clock = chapter?.view.clock ?? this.#clock;
-    const of = chapter?.of ?? this.#recording?.of;
+    const finished = this.finished.peek();
+    const clock = finished?.view.clock ?? this.#clock;
+    const of = finished?.of ?? this.#recording?.of;
     if (of === undefined || clock === null) return null;
     const localMs = localOf(clock, labMs);
     return { view: of.viewAt(clock, localMs), localMs };

@@ -27,7 +27,6 @@ function makeScreen() {
     room: signal(null),
     faults: signal([]),
     status,
-    statusNow: status,
     groups,
     quorate: { submit },
     onTrace: () => () => undefined,

@@ -1,12 +1,4 @@
-import {
-  batch,
-  computed,
-  effect,
-  type ReadonlySignal,
-  type Signal,
-  signal,
-  untracked,
-} from '@preact/signals';
+import { computed, effect, type ReadonlySignal, type Signal, signal, untracked } from '@preact/signals';
 import type { ProtocolKind } from '@quorate/shared/core';
 import { findFacts } from '@quorate/shared/facts';
 import { commandText } from '@quorate/shared/store';
@@ -32,7 +24,6 @@ import { leaderOf } from './model/looks.js';
 import { eligible } from './model/voters.js';
 import { shortNames } from './parts/shorter.js';
 import { tabName } from './parts/tab-words.js';
-import type { Chapter } from './past.js';
 import { type Profile, profileOf } from './protocols.js';
 import type { Reducers } from './reducers.js';
 import { ViewStore, wallNowMs } from './store.js';
@@ -111,8 +102,7 @@ export class Screen {
   readonly chosenNode: Signal<string | null> = signal(null);
   /** Whether the Stage shows all groups at once; null: as long as this tab is in none and has chosen none. */
   readonly chosenOverview: Signal<boolean | null> = signal(screenHash() === overviewHash ? true : null);
-  readonly overlay: Signal<'code' | 'keys' | 'refused' | 'evidence' | 'ask' | 'home' | 'answers' | null> =
-    signal(null);
+  readonly overlay: Signal<'code' | 'keys' | 'refused' | 'evidence' | 'ask' | null> = signal(null);
   readonly half: Signal<Half> = signal('cluster');
   readonly record: Signal<RecordView> = signal(remembered(recordKey, recordViews) ?? 'history');
   readonly panel: Signal<Panel | null> = signal(remembered(panelKey, buttonPanels));
@@ -498,22 +488,6 @@ export class Screen {
     showOnWalls(this, replay);
   }
 
-  /** Goes back to an earlier run, to the last that happened in it. */
-  openChapter(chapter: Chapter): void {
-    this.#standStill();
-    this.tell(chapter);
-    const { moments } = chapter.view.story;
-    this.goBack(timeOf(moments, moments.length - 1, chapter.endMs));
-  }
-
-  /** Has all screens of this tab tell of an earlier run; null: of now. */
-  tell(chapter: Chapter | null): void {
-    batch(() => {
-      this.store.past.open(chapter);
-      this.app.retell(chapter?.status ?? null);
-    });
-  }
-
   #standStill(): void {
     const { quorate } = this.app;
     if (this.store.past.shown.peek() === null && this.mayDrive && this.isOn && !quorate.status().paused) {
@@ -527,7 +501,6 @@ export class Screen {
     showOnWalls(this, null);
     this.jumpedTo.value = null;
     this.store.past.show(null);
-    this.tell(null);
     this.store.stir();
     if (this.#isPausedForPast && this.isOn) this.act(() => this.app.quorate.resume(this.run));
     this.#isPausedForPast = false;

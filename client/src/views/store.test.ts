@@ -58,8 +58,7 @@ function makeStore(loaded = signal<Reducers | null>(reducers)) {
   const status = signal({ run: 'r' } as ReturnType<App['status']['peek']>);
   const app = {
     room,
-    quorate: { room: () => ({ ended: [] }) },
-    statusNow: status,
+    status,
     groups: signal([]),
     onTrace: (listener: typeof tell) => {
       tell = listener;

@@ -1,7 +1,7 @@
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { RunId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { RoomInfo, Status } from '../api/types.js';
+import type { RoomInfo } from '../api/types.js';
 import type { Moment } from '../story/index.js';
 import type { App } from './app.js';
 import { DrawBudget } from './draw-budget.js';
@@ -44,11 +44,9 @@ export class ViewStore {
   readonly panels: ReadonlySignal<ViewState>;
   readonly now: ReadonlySignal<ViewState>;
   readonly past = new Past(() => this.stir());
-  /** The run that the line of moments tells of: the one that is looked at, or an earlier one that somebody has gone back to. */
+  /** The run that the line of moments tells of: the current one, or the one loaded from a recording. */
   readonly told: ReadonlySignal<ViewState>;
   readonly #now = signal(emptyView(null));
-  /** The last that was told of the run that is looked at. */
-  #status: Status | null = null;
   readonly #app: App;
   readonly #reducers: ReadonlySignal<Reducers | null>;
   readonly #painters = new Set<(frame: Frame) => void>();
@@ -78,9 +76,9 @@ export class ViewStore {
     this.#guard = guard;
     this.now = this.#now;
     this.panels = computed(() => this.past.shown.value?.view ?? this.#now.value);
-    this.told = computed(() => this.past.chapter.value?.view ?? this.#now.value);
+    this.told = computed(() => this.past.finished.value?.view ?? this.#now.value);
     app.onTrace((events) => this.#take(events));
-    const shown = computed(() => app.statusNow.value.run);
+    const shown = computed(() => app.status.value.run);
     effect(() => {
       // Another run is looked at, of which nobody may have anything to tell.
       if (reducers.value !== null && shown.value !== this.#shown) this.#arm();
@@ -107,9 +105,9 @@ export class ViewStore {
     return this.past.shown.peek()?.labMs ?? this.liveMs();
   }
 
-  /** Lab time now, whatever is shown; of an earlier run, its end. */
+  /** Lab time now, whatever is shown; of a recording, its end. */
   liveMs(): number {
-    return this.past.chapter.peek()?.endMs ?? labAt(this.#view.clock, wallNowMs());
+    return this.past.finished.peek()?.endMs ?? labAt(this.#view.clock, wallNowMs());
   }
 
   /** This tab's clock at what is shown. It stands still with the lab: what is news then stays news for as long as people talk about it. */
@@ -181,7 +179,7 @@ export class ViewStore {
 
   /** Another run is to be shown than was so far. */
   #isOther(): boolean {
-    const { run } = this.#app.statusNow.peek();
+    const { run } = this.#app.status.peek();
     return run !== null && run !== this.#shown;
   }
 
@@ -220,32 +218,15 @@ export class ViewStore {
         isOneClock,
       });
     });
-    const status = this.#app.statusNow.peek();
-    this.#shown = status.run ?? this.#shown;
+    this.#shown = this.#app.status.peek().run ?? this.#shown;
     const shown = this.#shown;
     const before = this.#view;
     this.#view = (shown === null ? undefined : this.#views.get(shown)) ?? this.#view;
     this.#guard.run('record', () => {
-      if (before.run !== this.#view.run) this.past.endRun(before, this.#status, nowMs);
       this.past.begin(this.#view.run, reducers.newRecording);
       const better = this.past.record(before, this.#view, events, nowMs, this.#app.lab !== null);
       if (better !== null && shown !== null) this.#retell(shown, better);
-      this.#recordEarlier(events);
     });
-    if (status.run !== null) this.#status = status;
-  }
-
-  #recordEarlier(events: readonly TraceEvent[]): void {
-    const others = events.filter(({ run }) => run !== this.#view.run);
-    if (others.length === 0) return;
-    // The signals are a moment behind the events.
-    const { ended } = this.#app.quorate.room();
-    for (const each of ended) {
-      const told = others.filter(({ run }) => run === each.run);
-      const now = this.#app.statusNow.peek();
-      const status = { ...now, options: null, ...each, group: null, incoming: [], learners: [] };
-      if (told.length > 0) this.past.recordEarlier(status, told);
-    }
   }
 
   #retell(run: RunId, better: Pick<ViewState, 'clock' | 'story'>): void {
@@ -255,7 +236,7 @@ export class ViewStore {
 
   /** The runs that the room tells of, and the one that was looked at last. */
   #on(): readonly RunId[] {
-    const { run } = this.#app.statusNow.peek();
+    const { run } = this.#app.status.peek();
     const groups = this.#app.groups.peek().map((group) => group.run);
     const [shown, last] = [run, this.#shown].map((id) => (id === null ? [] : [id]));
     return [...new Set([...groups, ...(shown ?? []), ...(last ?? [])])];

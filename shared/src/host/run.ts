@@ -216,11 +216,6 @@ export class Run {
     this.#proposals.restore(image.proposals);
   }
 
-  /** Tells once more of the messages that wait here: for whoever has not heard them arrive. */
-  retellArrivals(): void {
-    this.#arrivals.retell();
-  }
-
   instance(name: InstanceName): Instance | undefined {
     return this.#instances.get(name);
   }

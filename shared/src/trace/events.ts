@@ -77,8 +77,6 @@ export type TraceBody =
       readonly from: NodeId;
       readonly info: MessageInfo;
       readonly dueAtMs: number;
-      /** Where it is told long after it came, and nobody tells that it was sent: about when, on the same clock. */
-      readonly sentAtMs?: number | undefined;
     }
   | {
       readonly type: 'delivered';

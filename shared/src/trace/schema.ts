@@ -147,7 +147,7 @@ const schemas = {
   stopped: event('stopped', {}),
   crashed: event('crashed', { why: text }),
   sent: event('sent', { message: name, to: name, info, bytes: CounterSchema }),
-  arrived: event('arrived', { message: name, from: name, info, dueAtMs: ms, sentAtMs: v.optional(ms) }),
+  arrived: event('arrived', { message: name, from: name, info, dueAtMs: ms }),
   delivered: event('delivered', { message: name, from: name, info }),
   lost: event('lost', {
     message: name,

@@ -243,8 +243,6 @@ export const ServerConfigSchema = v.object({
   version: v.number(),
   relay: hasRelay,
   lanAddresses: v.array(v.string()),
-  /** A public copy of the solo lab's page. */
-  home: v.optional(v.nullable(v.string()), null),
 });
 
 export type IceServer = v.InferOutput<typeof IceServerSchema>;

@@ -12,9 +12,8 @@ import {
 import { WireError } from '@quorate/shared/wire';
 import { KeyCrypto } from './crypto.js';
 import { EndedRuns } from './ended-runs.js';
-import type { ImageTaker, StandStill } from './image-taker.js';
 import { LabChannels } from './lab-channels.js';
-import type { BeganFrom, LabAnswer, LabRequest, LabRun, ToLab } from './messages.js';
+import type { LabAnswer, LabRequest, LabRun, ToLab } from './messages.js';
 import { PageNetwork } from './page-network.js';
 import type { LabWorkerPorts } from './ports.js';
 import { TraceTeller } from './trace-teller.js';
@@ -37,22 +36,6 @@ type Open = Extract<ToLab, { type: 'open' }>;
 /** All that follows `open`. */
 type LabOrder = Exclude<ToLab, Open>;
 
-/** Orders that change what the node holds. */
-const changing: ReadonlySet<LabOrder['type']> = new Set([
-  'run',
-  'stop',
-  'end',
-  'extend',
-  'faults',
-  'lie',
-  'pace',
-  'step',
-  'peer',
-  'frame',
-  'requests',
-  'control',
-]);
-
 /** Everything that exists once the disk is open. */
 type Node = {
   readonly host: Host;
@@ -60,7 +43,6 @@ type Node = {
   readonly ended: EndedRuns;
   readonly crypto: KeyCrypto;
   readonly trace: TraceTeller;
-  readonly life: number;
 };
 
 /** The lab plane's worker: one host, told what to do by its page. */
@@ -77,9 +59,6 @@ export class LabWorker {
   readonly #lies = new Map<string, LiarSpec>();
   #administrators: readonly NodeId[] | null = [];
   #answers: LabAnswer[] = [];
-  #still: StandStill | null = null;
-  /** Not there before the first time that all stands still. */
-  #images: ImageTaker | null = null;
 
   constructor(ports: LabWorkerPorts) {
     this.#ports = ports;
@@ -87,10 +66,7 @@ export class LabWorker {
       soon: (run) => ports.clock.soon(run),
       sendByPage: (to, frame) => this.#network.sendByPage(to, frame, 'protocol'),
       // Before the disk is open nobody can have been heard.
-      onFrame: (from, frame) => {
-        this.#images?.somethingHappened();
-        this.#node?.host.receive(from, frame);
-      },
+      onFrame: (from, frame) => this.#node?.host.receive(from, frame),
       onViolation: (from, { message }) =>
         ports.post({ type: 'violation', from, code: 'malformed', why: message }),
     });
@@ -139,35 +115,13 @@ export class LabWorker {
               return { decided, tally };
             },
           });
-          const options = this.#hostOptions(message, disk, crypto, trace);
-          const begin = (host: Host): void => {
-            this.#node = { host, disk, ended, crypto, trace, life: message.life };
-            this.#ports.post({ type: 'opened' });
-            this.#goOn();
-          };
-          if (message.from === undefined) begin(new Host(options));
-          else this.#goOnFrom(message.from, options, begin);
+          const host = new Host(this.#hostOptions(message, disk, crypto, trace));
+          this.#node = { host, disk, ended, crypto, trace };
+          this.#ports.post({ type: 'opened' });
+          this.#goOn();
         },
       );
     });
-  }
-
-  /** As a host that stood still somewhere else. */
-  #goOnFrom(from: BeganFrom, options: HostOptions, begin: (host: Host) => void): void {
-    this.#ports.findRegistry(({ fillDisk, readImage, restoreHost, findProtocol, createRun }) =>
-      fillDisk(options.ports.disk, from.disk, (error) => {
-        if (error !== null) return this.fail(error);
-        this.#createRun = createRun;
-        const image = readImage(from.host);
-        const host = new Host({ ...options, life: image.life });
-        restoreHost(host, image, findProtocol);
-        for (const peer of image.peersUp) if (!from.peers.includes(peer)) host.peerDown(peer);
-        begin(host);
-        // Nobody has heard here what it told there.
-        host.keyframe();
-        for (const { run } of image.runs) host.run(run)?.retellArrivals();
-      }),
-    );
   }
 
   #hostOptions(
@@ -220,8 +174,6 @@ export class LabWorker {
     const { host, disk, ended } = node;
     if (ended.has(run)) return;
     this.#newestRun = run;
-    // It goes on from what another has held.
-    if (host.run(run) !== undefined) return host.setFaults(run, faults);
     this.#waiting = [];
     this.#ports.findRegistry(({ findProtocol, createRun }) => {
       const found = findProtocol(protocol);
@@ -249,7 +201,6 @@ export class LabWorker {
     if (this.#node === null) return;
     const { host, ended, crypto, trace } = this.#node;
     const { post } = this.#ports;
-    if (changing.has(message.type)) this.#images?.somethingHappened();
     switch (message.type) {
       case 'run':
         return this.#start(message.run, this.#node);
@@ -308,8 +259,6 @@ export class LabWorker {
         return;
       case 'keyframe':
         return host.keyframe();
-      case 'still':
-        return this.#standStill(message.still, this.#node);
       case 'read':
         return trace.read(message.isRead);
       case 'inputs': {
@@ -317,25 +266,6 @@ export class LabWorker {
         return post({ type: 'inputs', id, recording: host.inputs(run, instance) });
       }
     }
-  }
-
-  #standStill(still: StandStill | null, { host, disk, trace, life }: Node): void {
-    const { post, clock, wallMs, findRegistry } = this.#ports;
-    this.#still = still;
-    if (still === null || this.#images !== null) return this.#images?.standStill(still);
-    findRegistry(({ ImageTaker }) => {
-      this.#images ??= new ImageTaker({
-        clock,
-        wallMs,
-        life,
-        host,
-        disk,
-        tellAll: () => trace.flush(),
-        taken: (image) => post({ type: 'image', image }),
-        failed: (error) => this.fail(error),
-      });
-      this.#images.standStill(this.#still);
-    });
   }
 
   /** Frees what the disk holds of a run that is over: else each would be read again at every start. */

@@ -12,8 +12,6 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import type { WireErrorCode } from '@quorate/shared/wire';
 import type { DiskFence } from '../disk/index.js';
 import type { StoredKeys } from '../keys/index.js';
-import type { Held } from './held.js';
-import type { StandStill } from './image-taker.js';
 import type { ChannelPort } from './lab-channels.js';
 import type { TraceChunk } from './trace-writer.js';
 
@@ -29,9 +27,6 @@ export type LabRun = {
   readonly salvage: RunId | null;
 };
 
-/** What a node goes on from. `peers`: the others that are there, too. */
-export type BeganFrom = Pick<Held, 'host' | 'disk'> & { readonly peers: readonly NodeId[] };
-
 /** Messages of the page to the lab's worker. The first one is `open`. */
 export type ToLab =
   | {
@@ -45,8 +40,6 @@ export type ToLab =
       readonly fence: DiskFence;
       /** This node was here before: without its disk it must not go on as if it were new. */
       readonly mustExist: boolean;
-      /** It goes on from here, on a disk that nobody has written to. */
-      readonly from?: BeganFrom;
     }
   | { readonly type: 'run'; readonly run: LabRun }
   | { readonly type: 'stop' | 'end'; readonly run: RunId }
@@ -72,8 +65,6 @@ export type ToLab =
   | { readonly type: 'requests'; readonly requests: readonly LabRequest[] }
   | { readonly type: 'control'; readonly id: number; readonly run: RunId; readonly action: ControlAction }
   | { readonly type: 'keyframe' }
-  /** A run stands still: what this node holds is to be written down. Null: it goes on. */
-  | { readonly type: 'still'; readonly still: StandStill | null }
   /** Whether somebody reads the trace as it comes. */
   | { readonly type: 'read'; readonly isRead: boolean }
   | {
@@ -123,8 +114,6 @@ export type FromLab =
       readonly touched: { readonly [fault: string]: number };
     }
   | { readonly type: 'trace'; readonly chunk: TraceChunk }
-  /** What this node held while a run stood still: `readHeld` reads it. */
-  | { readonly type: 'image'; readonly image: TraceChunk }
   | { readonly type: 'failed'; readonly why: string }
   | {
       readonly type: 'violation';

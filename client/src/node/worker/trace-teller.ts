@@ -3,8 +3,6 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import type { LabWorkerPorts } from './ports.js';
 import { TraceWriter } from './trace-writer.js';
 
-/** The digest where no entry was ever applied to a store, as under single-decree Paxos. */
-const noStore = /^0+$/;
 /** The newest of a node, for everybody. Real ms. */
 const headlinesEveryMs = (): number => 200;
 /** A trace that nobody reads as it comes: to encode and hand on each piece costs more than its events. Real ms. */
@@ -46,12 +44,6 @@ export class TraceTeller {
       this.#events.push(event);
       if (event.instance !== serverInstance) continue;
       if (event.type === 'state') this.#state = event;
-      else if (event.type === 'keyframe') {
-        const { run, observation, digest } = event;
-        if (observation !== null) this.#state = { ...event, type: 'state', observation };
-        if (observation !== null && digest !== null && !noStore.test(digest))
-          this.#applied = { run, entry: [observation.appliedIndex, digest] };
-      }
       if (event.type === 'applied') this.#applied = { run: event.run, entry: [event.last, event.digest] };
     }
     // Whoever lies is known to all at once.
@@ -68,13 +60,12 @@ export class TraceTeller {
     if (isRead) this.flush();
   }
 
-  /** Hands on all that has not been; answers with how many chunks there were in this life. */
-  flush(): number {
-    if (this.#events.length === 0) return this.#writer.written;
+  /** Sends the buffered events to the page. */
+  flush(): void {
+    if (this.#events.length === 0) return;
     const { post, wallMs } = this.#context;
     post({ type: 'trace', chunk: this.#writer.write(this.#events, wallMs()) });
     this.#events = [];
-    return this.#writer.written;
   }
 
   #flushLater(): void {

@@ -31,11 +31,6 @@ export class TraceWriter {
     this.#encode = encode;
   }
 
-  /** How many chunks. */
-  get written(): number {
-    return this.#number;
-  }
-
   write(events: readonly TraceEvent[], wallMs: number): TraceChunk {
     this.#number += 1;
     const story: TraceEvent[] = [];

@@ -43,7 +43,6 @@ export function newRun(
     running: true,
     pace: document.pace,
     paused: false,
-    pauses: 0,
     until: null,
     stoppedAt: null,
     faults: [],

@@ -83,7 +83,6 @@ const emptyRoom: RoomInfo = {
   replayed: null,
   enlarged: null,
   lastProtocol: null,
-  ended: [],
   tabs: [],
   removed: [],
   unreached: [],

@@ -138,10 +138,10 @@ describe('a change', () => {
     expect(codeOf(dismissed, { kind: 'remove', node: node(1) })).toBeNull();
   });
 
-  test('that ends the room has what runs stand still, and nothing follows it', async () => {
+  test('that ends the room stops every run, and nothing follows it', async () => {
     const ended = await after([{ kind: 'start', run: run('one') }, { kind: 'end' }]);
     expect(ended.document).toMatchObject({ ended: true });
-    expect(currentRun(ended.document)).toMatchObject({ paused: true, pauses: 1 });
+    expect(currentRun(ended.document)).toBeNull();
     expect(codeOf(ended, { kind: 'pace', pace: 0.5 })).toBe('ended');
   });
 

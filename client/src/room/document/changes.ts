@@ -201,7 +201,7 @@ function fieldsAfter(version: RoomVersion, change: Change, signer: NodeId): Part
     case 'readmit':
       return { removed: document.removed.filter((node) => node !== change.node) };
     case 'end':
-      return { ended: true, runs: stillForGood(document) };
+      return { ended: true, runs: document.runs.map((run) => ({ ...run, running: false })) };
     case 'appoint':
     case 'dismiss':
       return {};
@@ -246,12 +246,6 @@ function pausedAfter(
   const wish = until === null ? null : { milestone: until, committed, serial: document.version };
   const stoppedAt = paused ? (reason ?? null) : null;
   return changeRun(document.runs, running(document, id).id, { paused, until: wish, stoppedAt });
-}
-
-/** What runs at the end is not stopped: nodes would free what they hold, and nobody could take it home. */
-function stillForGood(document: RoomDocument): Runs {
-  const still = { paused: true, until: null };
-  return runsOn(document).reduce((runs, { id }) => changeRun(runs, id, still), document.runs);
 }
 
 function reachedAfter(document: RoomDocument, { run: id, serial }: Made<'reached'>): Runs {

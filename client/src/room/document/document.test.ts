@@ -80,10 +80,4 @@ describe('the runs of a room', () => {
     expect(runs.map((entry) => entry.id)).not.toContain('run1');
     expect(withRun(runs, { ...run('new', true), paused: true }).at(-1)?.paused).toBe(true);
   });
-
-  test('forget groups that have stopped before any run of the whole room', () => {
-    const groups = Array.from({ length: runsMax - 1 }, (_, i) => group(i, [ada], false));
-    const runs = withRun([run('first', false), ...groups], run('new', true));
-    expect(runs.map(({ id }) => id).slice(0, 2)).toEqual(['first', 'group1']);
-  });
 });

@@ -57,8 +57,6 @@ export const RunEntrySchema = v.object({
   running: v.boolean(),
   pace: PaceSchema,
   paused: v.boolean(),
-  /** How often it has stood still. */
-  pauses: v.optional(CounterSchema, 0),
   /** The milestone at which the lab pauses, as `Until` has it; `serial` tells one such wish from the next. Null where it just runs. */
   until: v.optional(
     v.nullable(
@@ -146,10 +144,7 @@ export function createDocument(
 /** What the document has all tabs show of the room, and what holds before one has come. */
 export function agreedOn(
   document: RoomDocument | null,
-): Pick<
-  RoomInfo,
-  'students' | 'words' | 'hiddenWords' | 'version' | 'introductions' | 'lastProtocol' | 'ended'
-> {
+): Pick<RoomInfo, 'students' | 'words' | 'hiddenWords' | 'version' | 'introductions' | 'lastProtocol'> {
   return {
     students: document?.students ?? 'own-node',
     words: document?.words ?? null,
@@ -157,7 +152,6 @@ export function agreedOn(
     version: document?.version ?? 0,
     introductions: document?.introductions ?? true,
     lastProtocol: document?.runs.at(-1)?.protocol ?? null,
-    ended: endedRuns(document).map(({ id, protocol, voters }) => ({ run: id, protocol, voters })),
   };
 }
 
@@ -170,11 +164,6 @@ export function changesBy(document: RoomDocument, signer: NodeId): number {
 export function runsOn(document: RoomDocument | null): RunEntry[] {
   const running = document?.runs.filter((run) => run.running) ?? [];
   return running.sort((a, b) => (a.group ?? 0) - (b.group ?? 0));
-}
-
-/** The runs of the whole room that are over, the oldest first. */
-export function endedRuns(document: RoomDocument | null): readonly RunEntry[] {
-  return document?.runs.filter((run) => !run.running && run.group === null) ?? [];
 }
 
 /** The run with this id, while it is on. */
@@ -210,22 +199,18 @@ export function runInView(
   return runOn(document, picked) ?? runOf(document, node) ?? runsOn(document)[0] ?? null;
 }
 
-/** Replaces one run, and forgets the oldest stopped ones beyond what is remembered: groups first, since nobody can go back to those. */
+/** Replaces one run, and forgets the oldest stopped ones beyond what is remembered. */
 export function withRun(runs: readonly RunEntry[], entry: RunEntry): RunEntry[] {
   const replaced = runs.some((run) => run.id === entry.id)
     ? runs.map((run) => (run.id === entry.id ? entry : run))
     : [...runs, entry];
   while (replaced.length > runsMax) {
-    const stopped = replaced.filter((run) => !run.running);
-    const oldest = stopped.find(({ group }) => group !== null) ?? stopped[0];
-    replaced.splice(oldest === undefined ? 0 : replaced.indexOf(oldest), 1);
+    const oldest = replaced.findIndex((run) => !run.running);
+    replaced.splice(oldest === -1 ? 0 : oldest, 1);
   }
   return replaced;
 }
 
 export function changeRun(runs: readonly RunEntry[], id: RunId, change: Partial<RunEntry>): RunEntry[] {
-  return runs.map((run) => {
-    if (run.id !== id) return run;
-    return { ...run, ...change, pauses: run.pauses + Number(change.paused === true && !run.paused) };
-  });
+  return runs.map((run) => (run.id === id ? { ...run, ...change } : run));
 }

@@ -11,7 +11,7 @@ export function followDocument(lab: Lab, document: RoomDocument, self: NodeId): 
   for (const { id, running } of document.runs) if (!running && !kept.has(id)) lab.end(id);
   lab.runOnly(run?.id ?? null);
   const protocol = run === null ? null : protocolOf(run);
-  if (run === null || protocol === null) return lab.standStill(null);
+  if (run === null || protocol === null) return;
   // Before it goes on: what it is to stop at may be the first thing that happens.
   lab.pauseAt(run.id, run.paused ? null : run.until);
   lab.pace(run.pace, run.paused);
@@ -24,6 +24,4 @@ export function followDocument(lab: Lab, document: RoomDocument, self: NodeId): 
     faults: run.faults,
     salvage: run.salvaged?.node === self ? run.salvaged.run : null,
   });
-  lab.standStill(run.paused ? { run: run.id, pause: run.pauses } : null);
-  if (document.ended) lab.giveUpRequests();
 }

@@ -108,7 +108,6 @@ export class LabPlane {
         this.reached(run, until.serial);
       },
       onTrace: (chunk) => trace.own(chunk),
-      onImage: (image) => trace.images.own(image),
       onHeadlines: (headlines) => trace.ownHeadlines(headlines),
       onCrash: (why) => {
         if (why !== crashedByButton && why !== leftTheRoom)

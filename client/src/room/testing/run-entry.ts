@@ -15,7 +15,6 @@ export function runEntry(id: string, voters: NodeId[], others: Partial<RunEntry>
     running: true,
     pace: 1,
     paused: false,
-    pauses: 0,
     until: null,
     stoppedAt: null,
     faults: [],

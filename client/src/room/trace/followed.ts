@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Shown } from '../../api/types.js';
-import { endedRuns, type RoomDocument, type RunEntry, runsOn } from '../document/document.js';
+import { type RoomDocument, type RunEntry, runsOn } from '../document/document.js';
 
 /** In a larger room, clients of a run are not followed: each would be heard by all. */
 const clientsFollowedMax = 12;
@@ -32,10 +32,7 @@ export function followedNodes(followers: Followers): ReadonlySet<NodeId> {
   const shownRuns = { nothing: [], own: [], run: inView === null ? last : [inView], all }[shown];
   const serversOf = (runs: readonly RunEntry[]) => runs.flatMap((run) => [...run.voters, ...run.servers]);
   const isSmall = tabs.length <= clientsFollowedMax;
-  const isWhole = shownRuns.some(({ group }) => group === null);
-  const clients = isSmall && isWhole ? tabs : [];
-  // Who looks at the whole room can go back to its earlier runs. In groups each would hear much of others.
-  const earlier = isWhole ? endedRuns(document) : [];
-  const servers = [...serversOf([...shownRuns, ...earlier]), ...serversOf(all).filter(isKept)];
+  const clients = isSmall && shownRuns.some(({ group }) => group === null) ? tabs : [];
+  const servers = [...serversOf(shownRuns), ...serversOf(all).filter(isKept)];
   return new Set([...(shown === 'nothing' ? [] : [self]), ...servers, ...clients]);
 }

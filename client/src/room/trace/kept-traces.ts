@@ -79,19 +79,11 @@ function withoutNoise(chunk: TraceChunk): TraceChunk {
   return { ...chunk, story: chunk.story.slice(), noise: null };
 }
 
-/** What nodes have told, in chunks: `TraceFollower` brings them from tab to tab. */
-export type Chunks = {
-  /** Answers false where it is there already. */
-  add(node: NodeId, chunk: TraceChunk): boolean;
-  newest(node: NodeId): Cursor;
-  /** The part of what a node told after a place in it, as far as this tab has it. */
-  after(node: NodeId, cursor: Cursor): readonly TraceChunk[];
-};
-
 /** The traces of nodes as they told them, unread: this tab's own, and those that it follows. */
-export class KeptTraces implements Chunks {
+export class KeptTraces {
   readonly #traces = new Map<NodeId, KeptTrace>();
 
+  /** Answers false where it is there already. */
   add(node: NodeId, chunk: TraceChunk): boolean {
     const trace = this.#traces.get(node) ?? new KeptTrace();
     // The one that told last is the last to be forgotten.
@@ -105,6 +97,7 @@ export class KeptTraces implements Chunks {
     return this.#traces.get(node)?.newest ?? beginning;
   }
 
+  /** The part of a node's trace after a place in it, as far as this tab has it. */
   after(node: NodeId, cursor: Cursor): readonly TraceChunk[] {
     return this.#traces.get(node)?.after(cursor) ?? [];
   }

@@ -11,11 +11,9 @@ import type { SystemPlane } from '../news/system-plane.js';
 import { EvidenceLog, type EvidenceLogContext } from './evidence-log.js';
 import { FaultCounts } from './fault-counts.js';
 import { followedNodes, type Wanted } from './followed.js';
-import { Images } from './images.js';
-import { beginning, type Cursor, isAfter, KeptTraces } from './kept-traces.js';
+import { KeptTraces } from './kept-traces.js';
 import { Telemetry } from './telemetry.js';
 import { TraceFollower } from './trace-follower.js';
-import { readTraceMessage } from './trace-messages.js';
 import { TraceReader } from './trace-reader.js';
 import { wayTo } from './way-to.js';
 
@@ -69,8 +67,6 @@ export class TraceExchange {
   readonly summaries = new Telemetry(summariesMax);
   readonly faultCounts = new FaultCounts();
   readonly evidence: EvidenceLog;
-  /** What nodes held while a run stood still. */
-  readonly images: Images;
   readonly #context: TraceExchangeContext;
   readonly #traces = new KeptTraces();
   readonly #follower: TraceFollower;
@@ -88,23 +84,14 @@ export class TraceExchange {
     this.#context = context;
     const refuse = (peer: NodeId, message: string): void =>
       plane.refuse(peer, { plane: 'system', code: 'malformed', message });
-    const ways = {
+    this.#follower = new TraceFollower({
       ...context,
-      send: (to: NodeId, frame: Uint8Array) => plane.sendTrace(to, frame),
-      wayTo: (node: NodeId) => {
+      send: (to, frame) => plane.sendTrace(to, frame),
+      wayTo: (node) => {
         // For a closed tab, and for this one's own past, somebody else speaks.
         const source = context.isHere(node) && node !== self ? node : this.#keeperOf(node);
         return source === null || source === self ? null : wayTo(source, plane.peers, context.linksOf);
       },
-    };
-    this.images = new Images({
-      ...ways,
-      isKeeper: () => context.version()?.document.host === self,
-      nodes: () => this.#nodesShown('run', () => false),
-    });
-    this.#follower = new TraceFollower({
-      ...ways,
-      of: 'trace',
       traces: this.#traces,
       followed: () => this.#followed(),
       restMs: () => {
@@ -116,6 +103,7 @@ export class TraceExchange {
         const times = chunks.map(({ chunk }) => chunk.wallMs);
         this.#reader.readOn(Math.max(...times) - Math.min(...times) > pastMs);
       },
+      onBad: refuse,
     });
     this.#reader = new TraceReader({
       traces: this.#traces,
@@ -175,23 +163,8 @@ export class TraceExchange {
   /** Looks whose trace this page lacks: to be called when it shows others, when links are others, and now and then. */
   follow(): void {
     this.#follower.follow();
-    this.images.follower.follow();
-    const { runInView, version } = this.#context;
-    this.images.see(runInView(), version()?.document.changedAtMs ?? 0);
     this.#reader.readOn();
     this.#tellLab();
-  }
-
-  /** What a node has told up to this place, as far as it is kept; null while some of it is still on its way. */
-  toldBy(node: NodeId, [life, number]: Cursor = beginning): readonly TraceChunk[] | null {
-    const [newestLife, newest] = this.#traces.newest(node);
-    const isThere = !isAfter({ life, number }, { life: newestLife, number: newest });
-    return isThere ? this.#traces.after(node, beginning) : null;
-  }
-
-  /** Keeps what was told before this page was there. */
-  remember(node: NodeId, chunks: readonly TraceChunk[]): void {
-    for (const chunk of chunks) this.#traces.add(node, chunk);
   }
 
   /** Keeps what this node's lab tells. */
@@ -249,28 +222,17 @@ export class TraceExchange {
 
   /** A neighbour asks for traces, or answers. */
   receive(from: NodeId, frame: Uint8Array): void {
-    if (!this.#context.isKnown(from)) return;
-    const message = readTraceMessage(frame);
-    if (message instanceof Error)
-      return this.#context.plane.refuse(from, {
-        plane: 'system',
-        code: 'malformed',
-        message: message.message,
-      });
-    const follower = message.of === 'trace' ? this.#follower : this.images.follower;
-    follower.receive(from, message);
+    this.#follower.receive(from, frame);
     this.#tellLab();
   }
 
   linkLost(peer: NodeId): void {
     this.#follower.linkLost(peer);
-    this.images.follower.linkLost(peer);
   }
 
   /** A tab that the room remembers no more. */
   forget(node: NodeId): void {
     this.#traces.forget(node);
-    this.images.kept.forget(node);
     this.#reader.forget(node);
     this.faultCounts.forget(node);
   }
@@ -288,15 +250,11 @@ export class TraceExchange {
   }
 
   #followed(isKept = (node: NodeId) => this.#keeperOf(node) === this.#context.self): ReadonlySet<NodeId> {
-    return this.#nodesShown(this.#shown, isKept);
-  }
-
-  #nodesShown(shown: Wanted, isKept: (node: NodeId) => boolean): ReadonlySet<NodeId> {
     const { self, version, runInView, tabs } = this.#context;
     return followedNodes({
       document: version()?.document ?? null,
       self,
-      shown,
+      shown: this.#shown,
       inView: runInView(),
       isKept,
       tabs: tabs(),

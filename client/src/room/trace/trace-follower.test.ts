@@ -4,7 +4,7 @@ import { VirtualClock } from '../../mesh/virtual-network.js';
 import { systemVersion } from '../news/messages.js';
 import { beginning, KeptTraces } from './kept-traces.js';
 import { TraceFollower } from './trace-follower.js';
-import { answersMax, readTraceMessage } from './trace-messages.js';
+import { answersMax } from './trace-messages.js';
 import { wayTo } from './way-to.js';
 
 const idOf = (n: number): string => `tab${n}`.padEnd(26, 'a');
@@ -22,19 +22,13 @@ function room(links: readonly (readonly [number, number])[], restMs = 0) {
   const open = (id: string) => {
     const traces = new KeptTraces();
     const followed = new Set<string>();
-    const receive = (from: string, frame: Uint8Array): void => {
-      const message = readTraceMessage(frame);
-      if (message instanceof Error) bad.push(`${from} ${message.message}`);
-      else follower.receive(from, message);
-    };
-    const follower: TraceFollower = new TraceFollower({
+    const follower = new TraceFollower({
       self: id,
-      of: 'trace',
       traces,
       scheduler: clock,
       send: (to, frame) => {
         frames.push(`${id} ${to}`);
-        if (!isFull) clock.after(1, () => tabs.get(to)?.receive(id, frame));
+        if (!isFull) clock.after(1, () => tabs.get(to)?.follower.receive(id, frame));
         return !isFull;
       },
       followed: () => followed,
@@ -45,6 +39,7 @@ function room(links: readonly (readonly [number, number])[], restMs = 0) {
       isKnown: (node) => node.length === 26,
       restMs: () => restMs,
       onChunks: () => undefined,
+      onBad: (peer, why) => bad.push(`${peer} ${why}`),
     });
     let number = 0;
     opened += 1;
@@ -54,7 +49,7 @@ function room(links: readonly (readonly [number, number])[], restMs = 0) {
       traces.add(id, { life, number, wallMs: number, story: new Uint8Array(bytes), noise: null });
       follower.ownNews();
     };
-    return { traces, followed, follower, receive, tell };
+    return { traces, followed, follower, tell };
   };
   for (const id of new Set(links.flat().map(idOf))) tabs.set(id, open(id));
   const tab = (n: number) => tabs.get(idOf(n)) ?? expect.fail(`there is no ${n}`);
@@ -208,13 +203,13 @@ test('nobody tells what was not asked for, or of whom it was not asked', () => {
     const chunk = [idOf(node), 9, 9, 1, new Uint8Array(1), null];
     return encodeValue([systemVersion, { type: 'chunks', chunks: [chunk] }]);
   };
-  tab(2).receive(idOf(3), chunkOf(3));
+  tab(2).follower.receive(idOf(3), chunkOf(3));
   follow(2, 1);
   clock.advance(10);
-  tab(2).receive(idOf(3), chunkOf(1));
-  tab(2).receive('stranger', chunkOf(1));
+  tab(2).follower.receive(idOf(3), chunkOf(1));
+  tab(2).follower.receive('stranger', chunkOf(1));
   expect([has(2, 1), has(2, 3), bad.length]).toEqual([0, 0, 0]);
-  tab(2).receive(idOf(3), Uint8Array.of(0xc1));
+  tab(2).follower.receive(idOf(3), Uint8Array.of(0xc1));
   expect(bad).toEqual([expect.stringContaining(idOf(3))]);
 });
 
@@ -222,10 +217,10 @@ test('who asks without end is answered only so often', () => {
   const { clock, tab, frames } = room([[1, 2]]);
   tab(1).tell(1_000);
   const question = encodeValue([systemVersion, { type: 'follow', restMs: 1, after: [[idOf(1), 0, 0]] }]);
-  for (let i = 0; i < 2_000; i += 1) tab(1).receive(idOf(2), question);
+  for (let i = 0; i < 2_000; i += 1) tab(1).follower.receive(idOf(2), question);
   const answers = (): number => frames.filter((frame) => frame.startsWith(idOf(1))).length;
   expect(answers()).toBe(400);
   clock.advance(1_000);
-  tab(1).receive(idOf(2), question);
+  tab(1).follower.receive(idOf(2), question);
   expect(answers()).toBe(401);
 });

@@ -1,14 +1,13 @@
 import { Coalesced, type NodeId } from '@quorate/shared/core';
 import { PeerBudgets, type Scheduler } from '../../mesh/index.js';
-import { beginning, type Chunks, type Cursor, isAfter } from './kept-traces.js';
+import { beginning, type Cursor, isAfter, type KeptTraces } from './kept-traces.js';
 import {
   answersMax,
   encodeFollow,
   encodeNews,
   type Places,
-  type Told,
+  readTraceMessage,
   type ToldChunk,
-  type TraceMessage,
 } from './trace-messages.js';
 
 /** A question is asked again after this time: it may have been lost, and whoever was asked forgets it at last. Real ms. */
@@ -21,9 +20,7 @@ const answerLimits = { messagesMax: 400, messagesPerSecond: 200 } as const;
 
 export type TraceFollowerContext = {
   readonly self: NodeId;
-  /** What it brings. */
-  readonly of: Told;
-  readonly traces: Chunks;
+  readonly traces: KeptTraces;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   readonly send: (to: NodeId, frame: Uint8Array) => boolean;
   /** The nodes that this page follows for itself. */
@@ -36,6 +33,7 @@ export type TraceFollowerContext = {
   readonly restMs: () => number;
   /** Chunks have come, and were kept. */
   readonly onChunks: (chunks: readonly ToldChunk[]) => void;
+  readonly onBad: (peer: NodeId, why: string) => void;
 };
 
 /** A neighbour's question, and how many answers it may still have. */
@@ -114,9 +112,11 @@ export class TraceFollower {
     this.#questions.delete(peer);
   }
 
-  /** A known tab asks, or answers. */
-  receive(from: NodeId, message: TraceMessage): void {
-    const { isKnown, scheduler } = this.#context;
+  receive(from: NodeId, frame: Uint8Array): void {
+    const { isKnown, onBad, scheduler } = this.#context;
+    if (!isKnown(from)) return;
+    const message = readTraceMessage(frame);
+    if (message instanceof Error) return onBad(from, message.message);
     if (message.type === 'chunks') return this.#takeChunks(from, message.chunks);
     const told = this.#questions.get(from)?.after;
     const after = new Map(
@@ -131,11 +131,11 @@ export class TraceFollower {
   }
 
   #answer(peer: NodeId): void {
-    const { of, traces, scheduler, send } = this.#context;
+    const { traces, scheduler, send } = this.#context;
     const question = this.#questions.get(peer);
     if (question !== undefined && scheduler.now() - question.askedMs > forgetAfterMs) return;
     while (question !== undefined && question.left > 0) {
-      const news = encodeNews(of, traces, question.after);
+      const news = encodeNews(traces, question.after);
       // News that finds no room is told with the next.
       if (news === null || !this.#budget.spend(peer, scheduler.now()) || !send(peer, news.frame)) return;
       question.left -= 1;
@@ -193,13 +193,13 @@ export class TraceFollower {
       else for (const node of after.keys()) wanted.set(node, (wanted.get(node) ?? new Set()).add(peer));
     }
     for (const node of followed()) wanted.set(node, null);
-    if (this.#hasOwnPast || this.#context.of === 'images') wanted.delete(self);
+    if (this.#hasOwnPast) wanted.delete(self);
     else wanted.set(self, null);
     return wanted;
   }
 
   #ask(peer: NodeId, nodes: ReadonlySet<NodeId>): void {
-    const { of, self, scheduler, traces, send } = this.#context;
+    const { self, scheduler, traces, send } = this.#context;
     const now = scheduler.now();
     const asked = this.#asked.get(peer);
     const isAsked = asked !== undefined && now - asked.askedMs < askAgainMs;
@@ -209,7 +209,7 @@ export class TraceFollower {
     const after = new Map(
       [...nodes].map((node) => [node, node === self ? this.#pastUpTo : traces.newest(node)]),
     );
-    const isSent = send(peer, encodeFollow(of, after, restMs));
+    const isSent = send(peer, encodeFollow(after, restMs));
     this.#hasAsked ||= isSent;
   }
 }

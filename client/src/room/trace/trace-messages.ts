@@ -3,7 +3,7 @@ import { decodeValue, encodeValue, NodeIdSchema, WireError } from '@quorate/shar
 import * as v from 'valibot';
 import type { TraceChunk } from '../../node/index.js';
 import { systemVersion } from '../news/messages.js';
-import type { Chunks, Cursor } from './kept-traces.js';
+import type { Cursor, KeptTraces } from './kept-traces.js';
 
 const nodesMax = 512;
 /** In so many answers is told who asks for news as it comes. */
@@ -24,42 +24,33 @@ const ChunkSchema = v.tuple([
   v.nullable(v.instance(Uint8Array)),
 ]);
 
-/** What is asked for: all that nodes tell, or what they held while the run stood still. */
-export type Told = 'trace' | 'images';
-const ToldSchema = v.optional(v.picklist(['trace', 'images']), 'trace');
-
 const TraceMessageSchema = v.variant('type', [
   /** Asks for the traces of these nodes, after these places. `restMs`: for so long it will not ask again once it has been answered; 0: it is to be told as news comes. */
   v.object({
     type: v.literal('follow'),
-    of: ToldSchema,
     restMs: v.pipe(CounterSchema, v.maxValue(restMsMax)),
     after: v.pipe(v.array(v.tuple([NodeIdSchema, CounterSchema, CounterSchema])), v.maxLength(nodesMax)),
   }),
   /** Answers it, as soon as there is something. */
-  v.object({
-    type: v.literal('chunks'),
-    of: ToldSchema,
-    chunks: v.pipe(v.array(ChunkSchema), v.maxLength(chunksMax)),
-  }),
+  v.object({ type: v.literal('chunks'), chunks: v.pipe(v.array(ChunkSchema), v.maxLength(chunksMax)) }),
 ]);
 const FrameSchema = v.tuple([v.literal(systemVersion), TraceMessageSchema]);
 
 export type Places = ReadonlyMap<NodeId, Cursor>;
 export type ToldChunk = { readonly node: NodeId; readonly chunk: TraceChunk };
 export type TraceMessage =
-  | { readonly type: 'follow'; readonly of: Told; readonly restMs: number; readonly after: Places }
-  | { readonly type: 'chunks'; readonly of: Told; readonly chunks: readonly ToldChunk[] };
+  | { readonly type: 'follow'; readonly restMs: number; readonly after: Places }
+  | { readonly type: 'chunks'; readonly chunks: readonly ToldChunk[] };
 
-export function encodeFollow(of: Told, after: Places, restMs: number): Uint8Array {
+export function encodeFollow(after: Places, restMs: number): Uint8Array {
   const places = [...after].slice(0, nodesMax).map(([node, [life, number]]) => [node, life, number]);
-  return encodeValue([systemVersion, { type: 'follow', of, restMs, after: places }]);
+  return encodeValue([systemVersion, { type: 'follow', restMs, after: places }]);
 }
 
 export type News = { readonly frame: Uint8Array; readonly upTo: Places };
 
 /** The beginning of what there is after these places, and where it ends; null where there is nothing. */
-export function encodeNews(of: Told, traces: Chunks, after: Places): News | null {
+export function encodeNews(traces: KeptTraces, after: Places): News | null {
   const chunks: unknown[] = [];
   const upTo = new Map(after);
   let bytes = 0;
@@ -72,7 +63,7 @@ export function encodeNews(of: Told, traces: Chunks, after: Places): News | null
     }
   }
   if (chunks.length === 0) return null;
-  return { frame: encodeValue([systemVersion, { type: 'chunks', of, chunks }]), upTo };
+  return { frame: encodeValue([systemVersion, { type: 'chunks', chunks }]), upTo };
 }
 
 /** Checks and decodes a frame. Answers with an error where it is none. */
@@ -82,7 +73,6 @@ export function readTraceMessage(frame: Uint8Array): TraceMessage | Error {
     if (message.type === 'follow')
       return {
         type: 'follow',
-        of: message.of,
         restMs: message.restMs,
         after: new Map(message.after.map(([node, life, number]) => [node, [life, number]])),
       };
@@ -90,7 +80,7 @@ export function readTraceMessage(frame: Uint8Array): TraceMessage | Error {
       node,
       chunk: { life, number, wallMs: toldMs, story, noise },
     }));
-    return { type: 'chunks', of: message.of, chunks };
+    return { type: 'chunks', chunks };
   } catch (error) {
     if (error instanceof v.ValiError || error instanceof WireError) return error;
     throw error;

@@ -23,7 +23,7 @@ export function Answering() {
       closed.current = { serial: question.serial, watchedMs: 0, atMs, isTold: false };
     const { current } = closed;
     // While the lab stands still nothing can answer it.
-    if (!screen.app.statusNow.value.paused) current.watchedMs += atMs - current.atMs;
+    if (!screen.app.status.value.paused) current.watchedMs += atMs - current.atMs;
     current.atMs = atMs;
     const right = answerTo(question, { ...scene, watchedMs: current.watchedMs });
     if (right === null || current.isTold) return;

@@ -1,6 +1,5 @@
 import { runStrings } from '../../strings/index.js';
 import type { Done, FreeLab } from '../app.js';
-import { labAt } from '../model/clock.js';
 import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 import { sayDone } from './say-done.js';
@@ -22,7 +21,6 @@ export function OtherWays({ lab }: { readonly lab: FreeLab }) {
   const last = done.at(-1);
   // Whoever has only begun has done nothing yet.
   const isDone = last !== undefined && last.action !== 'start';
-  const isInClass = past !== null && past.labMs < labAt(past.view.clock, lab.beganMs());
   return (
     <div class="buttons">
       <Button
@@ -34,7 +32,7 @@ export function OtherWays({ lab }: { readonly lab: FreeLab }) {
       </Button>
       <LeaveOut lab={lab} done={done.filter(({ action }) => action !== 'start' && action !== 'stop')} />
       <Button
-        off={past === null ? text.goBackFirst : isInClass ? text.wasInClass : null}
+        off={past === null ? text.goBackFirst : null}
         title={text.goOnTitle}
         onClick={() => past !== null && screen.act(() => lab.goOnFrom(past.localMs))}
       >

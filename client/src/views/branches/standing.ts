@@ -21,16 +21,14 @@ export function standingOf(screen: Screen): Standing | null {
   const text = runStrings.value.branches.against;
   const name = isolated(nameOf(screen, left));
   if (left.app === null) return { said: text.notPlayed(name), place: null };
-  const [here, there] = [shown.app.statusNow.value, left.app.statusNow.value];
+  const [here, there] = [shown.app.status.value, left.app.status.value];
   if (here.run !== there.run || here.protocol !== there.protocol)
     return { said: text.otherRun(name), place: null };
   // Its screens take a frame to hear what has happened.
   if (screenOf(left.app).store.now.value.run !== there.run) return null;
   const difference = firstDifference(wayOf(shown.app), wayOf(left.app));
   if (difference === null) return { said: text.same(name), place: null };
-  // The line is that of an earlier run then.
-  const isOnLine = screen.store.past.chapter.value === null;
-  return { said: `${text.first(name)} ${say(difference)}`, place: isOnLine ? difference.place : null };
+  return { said: `${text.first(name)} ${say(difference)}`, place: difference.place };
 }
 
 function say(difference: Difference): string {

@@ -1,9 +1,6 @@
 import { runStrings } from '../../strings/index.js';
 import type { AnswersDesk, HandedIn } from '../app.js';
 
-/** Of those who have done the same. */
-const namedMax = 3;
-
 /** For teachers: what came back, as a table in which each answer can be played. */
 export function Answers({
   lab,
@@ -33,25 +30,15 @@ export function Answers({
             </tr>
           </thead>
           <tbody>
-            {answers.map(({ name, exercise, address, why, isSolved, sameAs }, i) => (
+            {answers.map(({ name, exercise, address, why, isSolved }, i) => (
               <tr key={i}>
                 <td>{name}</td>
                 <td>
                   <a href={address} target="_blank" rel="noreferrer">
-                    {exercise === null ? runStrings.value.home.homework : text.titles[exercise]}
+                    {text.titles[exercise]}
                   </a>
                 </td>
-                <td>
-                  {isSolved === null ? '…' : isSolved ? text.isSolved : text.isNotSolved}
-                  {sameAs.length > 0 && (
-                    <div class="why">
-                      {text.sameAs(
-                        sameAs.slice(0, namedMax).join(', '),
-                        Math.max(0, sameAs.length - namedMax),
-                      )}
-                    </div>
-                  )}
-                </td>
+                <td>{isSolved === null ? '…' : isSolved ? text.isSolved : text.isNotSolved}</td>
                 <td>{why}</td>
               </tr>
             ))}

@@ -8,10 +8,10 @@ import { useScreen } from '../screen.js';
 import { Player } from './Player.js';
 
 /** For a teacher who wants to know: what was done, and why it worked. Whose class it was has to be known first. */
-export function HandIn({ lab, isOpen = false }: { readonly lab: AnswersDesk; readonly isOpen?: boolean }) {
+export function HandIn({ lab }: { readonly lab: AnswersDesk }) {
   const text = runStrings.value.exercises;
   return (
-    <details class="hand-in" open={isOpen}>
+    <details class="hand-in">
       <summary>{text.handIn}</summary>
       {lab.name === '' ? (
         <>

@@ -57,11 +57,9 @@ function EndRoom() {
       </div>
     );
   }
-  const isLeft = screen.isOn || screen.app.stills().length > 0;
   return (
     <div class="end-room" role="alertdialog" aria-label={text.end}>
       <p>{text.endSure}</p>
-      {screen.app.lab === null && <p>{isLeft ? text.endOffers : text.endLeavesNothing}</p>}
       <div class="buttons">
         <Button kind="fault" onClick={() => screen.act(() => screen.app.quorate.endRoom())}>
           {text.endYes}

@@ -8,7 +8,6 @@ import { KeepOn } from '../parts/KeepOn.js';
 import { NodeFaults } from '../parts/NodeFaults.js';
 import { useWords } from '../parts/protocol-words.js';
 import { Became, DecidedSoFar, SayWords } from '../parts/SayWords.js';
-import { TakeHomeLine } from '../parts/TakeHome.js';
 import { Together } from '../parts/Together.js';
 import { useBriefly } from '../parts/useBriefly.js';
 import { useScreen } from '../screen.js';
@@ -42,10 +41,7 @@ export function MyNode() {
         </h1>
         {member !== undefined && <WhereAmI />}
       </div>
-      <div class="mine-still">
-        <PaceMark />
-        <TakeHomeLine />
-      </div>
+      <PaceMark />
       <RoleCard member={member} />
       {member !== undefined && isCrashed && <OwnFaults member={member} />}
       {takesPart && member === undefined && <Voters />}

@@ -149,16 +149,9 @@ class Draft {
         if (!isAside(event.instance)) this.#sent += 1;
         this.#flights.sent(event, atMs, seenMs);
         return true;
-      case 'arrived': {
-        const shiftMs = atMs - event.atMs;
-        this.#flights.arrived(
-          event,
-          (event.sentAtMs ?? event.atMs) + shiftMs,
-          event.dueAtMs + shiftMs,
-          seenMs,
-        );
+      case 'arrived':
+        this.#flights.arrived(event, atMs, atMs + event.dueAtMs - event.atMs, seenMs);
         return true;
-      }
       case 'delivered':
         this.#flights.delivered(event, atMs, seenMs);
         this.#takeCopy(event);

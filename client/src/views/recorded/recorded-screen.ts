@@ -3,7 +3,7 @@ import type { App } from '../app.js';
 import { labAt } from '../model/clock.js';
 import { reducers } from '../reducers.js';
 import { Screen } from '../screen.js';
-import { chapterOf } from './chapter.js';
+import { finishedRunOf } from './finished-run.js';
 
 /** From this width on there is room for both, the picture and what led to it. */
 const wideMinPx = 1_000;
@@ -21,11 +21,11 @@ export class RecordedScreen extends Screen {
     super(app, signal(reducers));
     const { recorded = null } = app;
     this.chosenView.value = 'stage';
-    const chapter = recorded === null ? null : chapterOf(recorded, app.status.peek());
+    const finished = recorded === null ? null : finishedRunOf(recorded);
     const atMs = recorded?.broken?.atMs ?? null;
-    this.#brokenMs = chapter === null || atMs === null ? null : labAt(chapter.view.clock, atMs);
-    this.tell(chapter);
-    if (chapter !== null) this.showBroken();
+    this.#brokenMs = finished === null || atMs === null ? null : labAt(finished.view.clock, atMs);
+    this.store.past.finished.value = finished;
+    if (finished !== null) this.showBroken();
   }
 
   /** Shows the moment at which something went wrong, with what led to it; the end where there is none. */

@@ -3,7 +3,6 @@ import { AskNext, AskSomething } from '../ask/AskNext.js';
 import { tellStory } from '../ask/stops.js';
 import type { Member } from '../members.js';
 import { Button } from '../parts/Button.js';
-import { TakeHomeButton } from '../parts/TakeHome.js';
 import { useScreen } from '../screen.js';
 import { halfWay } from './half-way.js';
 import { StopWhen } from './StopWhen.js';
@@ -37,7 +36,6 @@ export function BroadcastSetups(props: { readonly members: readonly Member[] }) 
       <StopWhen />
       <AskSomething />
       <AskNext />
-      <TakeHomeButton />
     </fieldset>
   );
 }

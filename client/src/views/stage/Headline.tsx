@@ -7,14 +7,12 @@ import { Branches } from '../branches/Branches.js';
 import { standingOf } from '../branches/standing.js';
 import { WrittenWord } from '../cover/WrittenWord.js';
 import { quote } from '../cover/written.js';
-import { Homework } from '../exercise/Homework.js';
 import { useCluster } from '../members.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useTick } from '../parts/useTick.js';
 import { quorumOf } from '../quorum.js';
 import { type Screen, useScreen } from '../screen.js';
-import { EarlierRuns } from './EarlierRuns.js';
 import { Moments } from './Moments.js';
 import { sayBroadcast } from './say-broadcast.js';
 import { sayCut } from './say-cut.js';
@@ -40,7 +38,6 @@ function Ways() {
   const replay = replayOf(moments, last, pace);
   return (
     <div class="buttons headline-ways">
-      <EarlierRuns />
       <Button
         off={screen.momentBefore() === null ? text.nothingBefore : null}
         onClick={() => screen.stepBack()}
@@ -81,7 +78,6 @@ export function Headline() {
     question === null ? (alarm ?? cutOff ?? sayNow(screen)) : sayOfQuestion(screen, question, alarm);
   return (
     <section class="headline" aria-label={runStrings.value.story.title}>
-      <Homework />
       <div class="headline-words" aria-live="polite">
         {said !== null && (
           <>

@@ -9,7 +9,6 @@ import { Button } from '../parts/Button.js';
 import { IntroductionsButton } from '../parts/IntroductionsButton.js';
 import { Menu } from '../parts/Menu.js';
 import { useWords } from '../parts/protocol-words.js';
-import { TakeHomeButton } from '../parts/TakeHome.js';
 import { useScreen } from '../screen.js';
 import { BroadcastSetups } from './BroadcastSetups.js';
 import { ProposeHalfWay } from './ProposeHalfWay.js';
@@ -119,7 +118,6 @@ function LeaderSetups(props: { readonly members: readonly Member[] }) {
       </Menu>
       {/* It comes and goes: in the last place it moves nothing else. */}
       <AskNext />
-      <TakeHomeButton />
     </fieldset>
   );
 }

@@ -1,7 +1,6 @@
 import { computed, effect, untracked } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { timeOf } from '../../story/index.js';
-import { chapterOf, earlierRuns } from '../earlier-run.js';
 import { type Screen, useScreen } from '../screen.js';
 
 /** Has this wall follow what is looked back at elsewhere, as long as it is one. */
@@ -17,12 +16,10 @@ export function followReplays(screen: Screen): () => void {
   const replayed = computed(() => {
     const told = app.room.value?.replayed ?? null;
     if (told === null || told.by === self?.id) return null;
-    const earlier = earlierRuns(screen).find(({ status }) => status.run === told.run);
-    const chapter = earlier === undefined ? null : chapterOf(screen, earlier);
-    const view = chapter?.view ?? store.now.value;
+    const view = store.now.value;
     // A wall that was opened a moment ago hears first what there is to show.
     const last = view.run === told.run ? view.story.moments[Math.floor(told.to)] : undefined;
-    return last === undefined ? null : { ...told, chapter, lastAtMs: last.atMs };
+    return last === undefined ? null : { ...told, lastAtMs: last.atMs };
   });
   // It hears that node by node: a moment may still come in before the one that a place is counted to.
   const serial = computed(() => replayed.value && `${replayed.value.serial} ${replayed.value.lastAtMs}`);
@@ -32,7 +29,6 @@ export function followReplays(screen: Screen): () => void {
     shows = serial.value !== null;
     untracked(() => {
       const told = replayed.value;
-      screen.tell(told?.chapter ?? null);
       if (told === null) return store.past.show(null);
       const { moments } = store.told.peek().story;
       const time = (place: number): number => timeOf(moments, place, store.liveMs());

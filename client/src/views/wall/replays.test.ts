@@ -7,7 +7,7 @@ test('a wall that hears of an earlier moment only later moves on to the one that
   const viewOf = (...times: number[]) => ({ run: 'r', story: { moments: times.map((atMs) => ({ atMs })) } });
   const now = signal(viewOf(1_000, 9_000));
   const shown: number[] = [];
-  const past = { chapters: signal([]), replay: (fromMs: number) => shown.push(Math.round(fromMs / 1_000)) };
+  const past = { replay: (fromMs: number) => shown.push(Math.round(fromMs / 1_000)) };
   const room = signal({ replayed: { run: 'r', from: 1, to: 1, forMs: 0, serial: 1, by: 'host' } });
   const store = { now, told: now, past, liveMs: () => 20_000 };
   const stop = followReplays({ app: { room }, store, tell: () => undefined } as unknown as Screen);

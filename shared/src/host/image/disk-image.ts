@@ -40,14 +40,9 @@ export function diskImageOf(
   });
 }
 
-/** Reads what `diskImageOf` wrote, from wherever it comes. Throws `ImageError`. */
-export function readDiskImage(image: Uint8Array): Areas {
-  return decodeImage(image, AreasSchema);
-}
-
 /** Has a disk hold what another held of a run, before a host goes on there. Throws `ImageError`; `done` hears what the disk says. */
 export function fillDisk(disk: Disk, image: Uint8Array, done: (error: Error | null) => void): void {
-  const areas = readDiskImage(image);
+  const areas = decodeImage(image, AreasSchema);
   if (areas.length === 0) return done(null);
   let left = areas.length;
   let failure: Error | null = null;

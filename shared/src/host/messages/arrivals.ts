@@ -67,18 +67,6 @@ export class Arrivals {
       this.#inboxes.get(name)?.restore(inbox, (item, from) => this.#read(name, from, item));
   }
 
-  /** Tells once more of each message that waits. */
-  retell(): void {
-    const { host, spec, trace, transitMs } = this.#context;
-    for (const [name, inbox] of this.#inboxes)
-      for (const { from, item, dueMs } of inbox.waiting()) {
-        if (item.id === null) continue;
-        const sentAtMs = Math.max(0, Math.min(host.clock.nowMs(), dueMs - transitMs(slowMotionTransitMs)));
-        const info = spec.protocol.describe(item.message);
-        trace(name, { type: 'arrived', message: item.id, from, info, dueAtMs: dueMs, sentAtMs });
-      }
-  }
-
   #frame(name: InstanceName, { message, snapshot, ...arrived }: Arrived): FramedItem {
     if (snapshot === null && 'frame' in arrived) return { frame: arrived.frame, snapshot };
     const { run } = this.#context.spec;

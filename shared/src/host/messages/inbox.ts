@@ -132,12 +132,6 @@ export class Inbox<Item> {
     return [...this.#peers.keys()];
   }
 
-  /** All that waits, each peer's in order. */
-  *waiting(): Iterable<{ readonly from: NodeId; readonly item: Item; readonly dueMs: number }> {
-    for (const [from, queue] of this.#peers)
-      for (const { item, dueMs } of inOrder(queue)) yield { from, item, dueMs };
-  }
-
   /** Takes out all that waits from a peer, in order. */
   drop(from: NodeId): readonly Item[] {
     const queue = this.#peers.get(from) ?? emptyQueue<Item>();

@@ -1,13 +1,12 @@
-import type { Status } from '../../api/types.js';
 import { isTold, type RecordedRun } from '../../recordings/index.js';
 import { labAt, newClock } from '../model/clock.js';
 import { Recording } from '../model/recording.js';
 import { reduce } from '../model/reduce.js';
 import { emptyView } from '../model/state.js';
-import type { Chapter } from '../past.js';
+import type { FinishedRun } from '../past.js';
 
-/** A recorded run as the story that the screens tell of a run that is over. */
-export function chapterOf({ run, heard }: RecordedRun, status: Status): Chapter {
+/** Reduces a recording's events to the view state that the screens draw. */
+export function finishedRunOf({ run, heard }: RecordedRun): FinishedRun {
   const localMs = heard.at(-1)?.wallMs ?? 0;
   // Lab time needs no more than where it began and how fast it went.
   const events = heard
@@ -21,5 +20,5 @@ export function chapterOf({ run, heard }: RecordedRun, status: Status): Chapter 
       what: isTold(each) ? { event: each } : { node: each.node, isGone: each.type === 'gone' },
     })),
   );
-  return { status, view: of.viewAt(clock, localMs), endMs: labAt(clock, localMs), of };
+  return { view: of.viewAt(clock, localMs), endMs: labAt(clock, localMs), of };
 }
