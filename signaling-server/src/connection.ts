@@ -15,26 +15,48 @@ import type { Backlog } from './bounds/backlog.js';
 import { Limiter } from './bounds/limiter.js';
 import type { Refusals } from './bounds/refusals.js';
 import { Meter, packetCostBytes } from './bounds/relay.js';
-import { floodFactor, type Limits, refusalCost, waitingMessagesMax } from './limits.js';
+import {
+  floodFactor,
+  type Limits,
+  refusalCost,
+  waitingMessagesMax,
+  waitingSignalsLengthMax,
+} from './limits.js';
 import type { Lobby } from './lobby.js';
 import type { Post } from './post.js';
 import type { Caller } from './proxy.js';
-import { isOversize, oversized, refuse, refuseRate } from './refuse.js';
+import { isOversize, malformed, oversized, refuse, refuseRate } from './refuse.js';
 import type { ServerSocket, Visitor } from './visitor.js';
 
 type Answer = RoomAnswer | DoneAnswer;
-type Handler = (visitor: Visitor, payload: unknown) => Answer | Promise<Answer>;
+type Acknowledge = (answer: Answer) => void;
+
+/**
+ * A validated message that is waiting for its turn. It must not refer to the received payload, which can take twenty
+ * times as much memory as its text.
+ */
+type Task = {
+  readonly run: (visitor: Visitor) => Answer | Promise<Answer>;
+  /** Length of the serialised signal data that the task holds, if any. */
+  readonly signalLength?: number;
+};
+
+type Handler = (payload: unknown) => Task;
+
+function reply(answer: Answer): Task {
+  return { run: () => answer };
+}
 
 function checked<Schema extends v.GenericSchema>(
   event: string,
   schema: Schema,
-  run: (visitor: Visitor, request: v.InferOutput<Schema>) => Answer | Promise<Answer>,
+  toTask: (request: v.InferOutput<Schema>) => Task,
 ): [string, Handler] {
-  const handler: Handler = (visitor, payload) => {
+  const handler: Handler = (payload) => {
     const parsed = v.safeParse(schema, payload, { abortEarly: true });
     return parsed.success
-      ? run(visitor, parsed.output)
-      : { ok: false, error: refusalOf(event, parsed.issues) };
+      ? toTask(parsed.output)
+      : reply({ ok: false, error: refusalOf(event, parsed.issues) });
   };
   return [event, handler];
 }
@@ -51,18 +73,21 @@ function isPacket(args: readonly unknown[]): args is [to: string, packet: Uint8A
 }
 
 function handlersOf(lobby: Lobby, post: Post): ReadonlyMap<string, Handler> {
-  return new Map([
-    checked('open', OpenRequestSchema, (visitor, request) => lobby.open(visitor, request)),
-    checked('join', JoinRequestSchema, (visitor, request) => lobby.join(visitor, request)),
-    checked('signal', SignalRequestSchema, (visitor, request) => post.signal(visitor, request)),
-    checked('leave', LeaveRequestSchema, (visitor) => lobby.leave(visitor)),
-    checked('ping', PingRequestSchema, () => ({ ok: true })),
+  return new Map<string, Handler>([
+    checked('open', OpenRequestSchema, (request) => ({ run: (visitor) => lobby.open(visitor, request) })),
+    checked('join', JoinRequestSchema, (request) => ({ run: (visitor) => lobby.join(visitor, request) })),
+    checked('signal', SignalRequestSchema, ({ to, generation, data }) => {
+      const json = JSON.stringify(data);
+      return { run: (visitor) => post.signal(visitor, to, generation, json), signalLength: json.length };
+    }),
+    checked('leave', LeaveRequestSchema, () => ({ run: (visitor) => lobby.leave(visitor) })),
+    checked('ping', PingRequestSchema, () => reply({ ok: true })),
     // A well-formed packet does not come this way.
-    ['relay', () => badPacket],
+    ['relay', () => reply(badPacket)],
   ]);
 }
 
-/** Everything that arrives on one connection goes through here: limit, schema, handler, answer, in this order. The relay's packets take a short cut. */
+/** Everything that arrives on one connection goes through here: schema, limit, handler, answer, in this order. The relay's packets take a short cut. */
 export class Desk {
   readonly #messages: Limiter;
   readonly #handlers: ReadonlyMap<string, Handler>;
@@ -91,20 +116,29 @@ export class Desk {
     // One at a time: a signal sent right after a join must find the join done, though the limiter answers later.
     let turn = Promise.resolve();
     let waiting = 0;
+    let waitingSignalsLength = 0;
     const fail = (error: unknown) => this.log.error({ err: error, socket: socket.id }, 'could not answer');
-    socket.onAny((event: unknown, ...args: unknown[]) => {
+    // This middleware never calls `next`. socket.io would otherwise emit the event on the socket itself, where a name
+    // chosen by the client, such as "error", reaches listeners that are meant for local events.
+    socket.use(([event, ...args]: readonly unknown[]) => {
       if (event === 'relay' && isPacket(args)) return this.#forward(visitor, ...args);
+      const { run, signalLength = 0 } = this.#validate(String(event), args[0]);
+      const last = args.at(-1);
+      const acknowledge = typeof last === 'function' ? (last as Acknowledge) : undefined;
       waiting += 1;
+      waitingSignalsLength += signalLength;
       // Who asks for a seat may have to wait, and all behind that would pile up unpaid.
-      if (!visitor.place && waiting > waitingMessagesMax) return this.#endFlood(visitor);
+      if (!visitor.place && (waiting > waitingMessagesMax || waitingSignalsLength > waitingSignalsLengthMax))
+        return this.#endFlood(visitor);
       turn = turn
-        .then(() => this.#serve(visitor, String(event), args))
+        .then(() => this.#serve(visitor, run, acknowledge))
         .catch(fail)
         .finally(() => {
           waiting -= 1;
+          waitingSignalsLength -= signalLength;
         });
     });
-    socket.on('error', (error) => this.log.warn({ reason: error.message, socket: socket.id }, 'bad packet'));
+    socket.on('error', () => this.refusals.note(visitor.address, { ...malformed, socket: socket.id }));
     socket.on('disconnect', (reason, details: unknown) => {
       this.log.debug({ socket: socket.id, reason }, 'disconnected');
       if (isOversize(details)) this.refusals.note(visitor.address, { ...oversized, socket: socket.id });
@@ -133,36 +167,45 @@ export class Desk {
     socket.disconnect(true);
   }
 
-  async #serve(visitor: Visitor, event: string, args: readonly unknown[]): Promise<void> {
+  async #serve(visitor: Visitor, run: Task['run'], acknowledge: Acknowledge | undefined): Promise<void> {
     const { socket } = visitor;
     if (!socket.connected) return;
     const overdrawn = await this.#messages.pay(socket.id, 1);
-    const answer = overdrawn
-      ? refuseRate(overdrawn.retryAfterMs)
-      : await this.#handle(visitor, event, args[0]);
+    const answer = overdrawn ? refuseRate(overdrawn.retryAfterMs) : await this.#handle(visitor, run);
     if (!answer.ok) {
       const { code, message } = answer.error;
       this.refusals.note(visitor.address, { code, message, socket: socket.id });
       if (!overdrawn) await this.#messages.fine(socket.id, refusalCost);
     }
-    const last = args.at(-1);
-    if (typeof last === 'function') last(answer);
+    if (acknowledge) acknowledge(answer);
     else if (!answer.ok) socket.emit('refused', answer.error);
     if (overdrawn && overdrawn.pointsUsed > floodFactor * this.limits.messagePointsMax)
       this.#endFlood(visitor);
   }
 
-  async #handle(visitor: Visitor, event: string, payload: unknown): Promise<Answer> {
+  #validate(event: string, payload: unknown): Task {
     const handler = this.#handlers.get(event);
     if (!handler) {
       const known = [...this.#handlers.keys()].join(', ');
-      return refuse('bad-message', `There is no such message. Known are: ${known}.`);
+      return reply(refuse('bad-message', `There is no such message. Known are: ${known}.`));
     }
     try {
-      return await handler(visitor, payload);
+      return handler(payload);
     } catch (error) {
-      this.log.error({ err: error, event }, 'failed to handle a message');
-      return refuse('internal', 'The server failed at this. Try again; its log says more.');
+      return reply(this.#internalError(error));
     }
+  }
+
+  async #handle(visitor: Visitor, run: Task['run']): Promise<Answer> {
+    try {
+      return await run(visitor);
+    } catch (error) {
+      return this.#internalError(error);
+    }
+  }
+
+  #internalError(error: unknown): Answer {
+    this.log.error({ err: error }, 'failed to handle a message');
+    return refuse('internal', 'The server failed at this. Try again; its log says more.');
   }
 }

@@ -1,8 +1,7 @@
-import { existsSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { extname, join } from 'node:path';
+import { extname } from 'node:path';
 import { type ServerConfig, signalingVersion } from '@quorate/shared/wire';
-import sirv from 'sirv';
+import { serveFile } from './static-files.js';
 
 export type HttpParts = {
   readonly staticDir: string | undefined;
@@ -13,6 +12,8 @@ export type HttpParts = {
   /** Whether newcomers are welcome, or why not. */
   readonly readiness: () => 'ready' | 'stopping' | 'no Redis';
   readonly metrics: () => string;
+  /** Called when a request fails, for example because the process has run out of file descriptors. */
+  readonly onError: (error: unknown) => void;
 };
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => void;
@@ -48,22 +49,17 @@ function sendJson(response: ServerResponse, value: unknown): void {
   response.end(JSON.stringify(value));
 }
 
-function staticHandler(staticDir: string | undefined): Handler {
-  if (staticDir === undefined || !existsSync(join(staticDir, 'index.html'))) {
-    const hint =
-      'There is no built client here. Give --static its folder. In the sources, npm start builds it.';
-    return (_request, response) => sendText(response, 404, hint);
-  }
-  const serve = sirv(staticDir, {
-    etag: true,
-    gzip: true,
-    setHeaders: (response, pathname) => {
-      // The build puts a hash of the content into the names below assets/, and nowhere else.
-      const cache = pathname.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache';
-      response.setHeader('Cache-Control', cache);
-    },
-  });
-  return (request, response) => serve(request, response, () => sendUnknown(request, response));
+async function serveClient(
+  staticDir: string | undefined,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  const [path = ''] = (request.url ?? '/').split('?', 1);
+  if (staticDir !== undefined && (await serveFile(staticDir, path, request, response))) return;
+  const hint =
+    'There is no built client here. Give --static its folder. In the sources, npm start builds it.';
+  if (path === '/') sendText(response, 404, hint);
+  else sendUnknown(request, response);
 }
 
 /** A mistyped address leads to the page, which can't be sent in its place: it names its parts relative to itself. */
@@ -81,9 +77,9 @@ export function createHttpHandler({
   refusePage,
   readiness,
   metrics,
+  onError,
 }: HttpParts): Handler {
-  const serveStatic = staticHandler(staticDir);
-  return (request, response) => {
+  const route = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     for (const [name, value] of Object.entries(securityHeaders)) response.setHeader(name, value);
     if (request.method !== 'GET' && request.method !== 'HEAD') {
       response.setHeader('Allow', 'GET, HEAD');
@@ -111,7 +107,14 @@ export function createHttpHandler({
       if (refusal === undefined) sendJson(response, config);
       else sendText(response, 403, refusal);
     } else {
-      serveStatic(request, response);
+      await serveClient(staticDir, request, response);
     }
+  };
+  return (request, response) => {
+    route(request, response).catch((error: unknown) => {
+      onError(error);
+      if (response.headersSent) response.destroy();
+      else sendText(response, 500, 'The server could not answer this request. Try again; its log says more.');
+    });
   };
 }

@@ -5,13 +5,14 @@ import {
   type ServerToClientEvents,
   signalingLimits,
 } from '@quorate/shared/wire';
-import { Server } from 'socket.io';
+import { Server, type Socket } from 'socket.io';
 import type { Refusals } from './bounds/refusals.js';
+import { BoundedWebSocketServer, restrictPackets } from './bounds/transport.js';
 import type { ServerEvents } from './campus/servers.js';
 import { refuseOrigin, refuseVersion } from './gate.js';
 import type { Limits } from './limits.js';
 import type { Caller } from './proxy.js';
-import { oversized } from './refuse.js';
+import { malformed, oversized } from './refuse.js';
 
 export type IoServer = Server<ClientToServerEvents, ServerToClientEvents, ServerEvents>;
 
@@ -34,6 +35,7 @@ export function createIo(
 ): IoServer {
   const io: IoServer = new Server(http, {
     serveClient: false,
+    wsEngine: BoundedWebSocketServer,
     maxHttpBufferSize: signalingLimits.packetBytesMax,
     connectTimeout: 10_000,
     pingInterval: 10_000,
@@ -42,6 +44,8 @@ export function createIo(
     cookie: isBalanced,
     ...(origins.length > 0 ? { cors: { origin: [...origins] } } : {}),
     allowRequest: (request, decide) => {
+      // Node goes on parsing pipelined requests after their connection was destroyed.
+      if (request.socket.destroyed) return decide('The connection is closed.', false);
       const { address, host } = callerOf(request);
       const reason =
         refuseOrigin(originOf(request), host, origins) ??
@@ -49,6 +53,10 @@ export function createIo(
       if (reason) refusals.note(address, reason);
       decide(reason?.message, reason === undefined);
     },
+  });
+  io.engine.on('connection', (connection: Socket['conn']) => {
+    const { address } = callerOf(connection.request);
+    restrictPackets(connection, () => refusals.note(address, malformed));
   });
   const begun = new WeakSet<object>();
   io.use((socket, next) => {

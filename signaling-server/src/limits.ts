@@ -68,3 +68,6 @@ export const refusalCost = 10;
 
 /** Messages that a connection without a seat may send before the first of them is answered. */
 export const waitingMessagesMax = 32;
+
+/** Maximum total length of the signal data in those messages. */
+export const waitingSignalsLengthMax = 128 * 1024;

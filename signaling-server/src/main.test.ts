@@ -1,6 +1,8 @@
 import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
@@ -78,6 +80,29 @@ it('stopped with --drain, it is not ready, and all else goes on until a second s
   });
   child.kill('SIGTERM');
   expect(await ended).toEqual({ code: null, signal: 'SIGTERM' });
+});
+
+it('keeps running while clients hold all of its file descriptors', async () => {
+  const args = ['-c', 'ulimit -n 200 && exec "$@"', 'sh', process.execPath, main, '--port', '0'];
+  const child = spawn('sh', args, { stdio: ['ignore', 'pipe', 'ignore'] });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const port = Number(/localhost:(\d+)/.exec(String(await once(child.stdout, 'data')))?.[1]);
+  const first = connect(port, '127.0.0.1');
+  await once(first, 'connect');
+  const others = Array.from({ length: 200 }, () => connect(port, '127.0.0.1').resume());
+  // The server drops the connections for which it has no descriptor.
+  await new Promise((resolve) => {
+    for (const socket of others) socket.on('error', resolve).on('close', resolve);
+  });
+  let received = '';
+  first.on('data', (chunk) => {
+    received += String(chunk);
+  });
+  for (const target of ['/config.json', '/metrics', '/', '/healthz'])
+    first.write(`GET ${target} HTTP/1.1\r\nHost: localhost\r\n\r\n`);
+  await eventually(() => expect(received).toContain('\nok\n'));
+  for (const socket of [first, ...others]) socket.destroy();
+  await eventually(async () => expect((await fetch(`http://127.0.0.1:${port}/metrics`)).status).toBe(200));
 });
 
 it('prints the LAN address and its QR code', async () => {

@@ -1,4 +1,4 @@
-import type { DoneAnswer, SignalRequest } from '@quorate/shared/wire';
+import type { DoneAnswer } from '@quorate/shared/wire';
 import type { Drop, Relay } from './bounds/relay.js';
 import type { Campus, Mail } from './campus/notes.js';
 import { notInRoom, refuse } from './refuse.js';
@@ -19,7 +19,8 @@ export class Post {
     return this.#signalsRelayed;
   }
 
-  signal(visitor: Visitor, { to, generation, data }: SignalRequest): DoneAnswer {
+  /** Forwards a signal; `json` is its serialised data. */
+  signal(visitor: Visitor, to: string, generation: number, json: string): DoneAnswer {
     const { place } = visitor;
     if (!place) return notInRoom;
     const at = place.room.seats.get(to)?.at;
@@ -27,7 +28,6 @@ export class Post {
       return refuse('unknown-member', 'The room has no such other member. It may have left just now.');
     if (this.#isBusy(at, place.nodeId))
       return refuse('member-busy', "This member's network does not keep up. Try again in a moment.", 1000);
-    const json = JSON.stringify(data);
     this.#send(at, { kind: 'signal', code: place.room.code, from: place.nodeId, to, generation, json });
     return { ok: true };
   }
@@ -64,7 +64,9 @@ export class Post {
 
   #deliver({ socket, waiting }: Visitor, mail: Mail): void {
     if (mail.kind === 'packet') {
-      waiting.sendFrom(mail.from, () => socket.emit('relay', mail.from, mail.packet));
+      // A received packet is a view of a read buffer of up to 64 KiB, all of which it would keep alive while queued.
+      const copy = new Uint8Array(mail.packet);
+      waiting.sendFrom(mail.from, () => socket.emit('relay', mail.from, copy));
       this.relay.notePassed(mail.packet.length);
     } else {
       const { from, generation, json } = mail;

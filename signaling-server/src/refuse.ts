@@ -25,6 +25,12 @@ export const oversized = {
   message: `A packet above ${signalingLimits.packetBytesMax} bytes ended the connection.`,
 } as const;
 
+/** Logged when a connection is closed because of a packet that could not be decoded or is not supported. */
+export const malformed = {
+  code: 'bad-message',
+  message: 'A malformed packet closed the connection.',
+} as const;
+
 /** Whether this is why a WebSocket ended. Of ws's error, engine.io hands on the text alone. */
 export function isOversize(details: unknown): boolean {
   return details instanceof Error && details.message.includes('Max payload size exceeded');

@@ -5,6 +5,8 @@ import type { IceServer } from '@quorate/shared/wire';
 import { type Logger, pino } from 'pino';
 import { lanAddresses, localAddress, type Place, reachableHost } from './addresses.js';
 import { Backlog } from './bounds/backlog.js';
+import { throttledErrorLog } from './bounds/error-log.js';
+import { limitHttpConnections } from './bounds/http-connections.js';
 import { Refusals } from './bounds/refusals.js';
 import { Relay } from './bounds/relay.js';
 import { alone, type Campus } from './campus/notes.js';
@@ -88,8 +90,7 @@ async function listenForStun(
   log: Logger,
 ): Promise<StunServer | null> {
   if (stunPort === 'off') return null;
-  // The error itself names the address that could not be answered.
-  const onError = (error: NodeJS.ErrnoException): void => log.warn({ code: error.code }, 'STUN');
+  const onError = throttledErrorLog(log, 'could not answer a STUN request');
   if (stunPort !== undefined) return createStunServer(stunPort, host, onError);
   return createStunServer(port, host, onError).catch(() => createStunServer(0, host, onError));
 }
@@ -157,10 +158,12 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
     refusePage: (request) => refuseOrigin(request.headers.origin, callerOf(request).host, origins)?.message,
     readiness: () => (isStopping ? 'stopping' : campus.isCutOff ? 'no Redis' : 'ready'),
     metrics: () => metricsOf({ io, rooms, campus, lobby, post, backlog, refusals }),
+    onError: throttledErrorLog(log, 'could not answer an HTTP request'),
   });
   const http = certificate ? createHttpsServer(certificate, answer) : createServer(answer);
   http.timeout = idleMs;
   const io = createIo(http, { limits, origins, refusals, callerOf, isBalanced: redis !== undefined });
+  limitHttpConnections(http, io.path(), limits);
   const close = createClose(io, http, () => {
     // Nobody is told on the way out that this server's tabs have left: they are about to come back.
     rooms.clear();
@@ -183,6 +186,7 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
 
   await campus.catchUp();
   port = await listen(http, port, host).catch(closeAndThrow);
+  http.on('error', throttledErrorLog(log, 'could not accept a connection'));
   log.info({ port }, 'listening');
   // Port 0 asks for any free one, so no firewall was opened for it.
   if (stun !== null && options.stunPort === undefined && options.port !== 0 && stun.port !== port)

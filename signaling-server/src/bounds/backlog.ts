@@ -4,6 +4,9 @@ import type { Limits } from '../limits.js';
 /** What a waiting packet takes of memory beside its data. */
 const packetOverheadBytes = 256;
 
+/** Bytes that may be queued for a connection even when the total is over its limit: enough for the longest member list. */
+const guaranteedBytes = 64 * 1024;
+
 /** What waits for one connection. */
 export type Waiting = {
   /** Whether its network is too far behind to be sent more of this member. */
@@ -44,7 +47,8 @@ export class Backlog {
       unflushed.push([sender, bytes]);
       add(sender, bytes);
       // Answers and news of members can't be left out, so whoever never reads them has to go.
-      if (waiting > 2 * waitingBytesMax) connection.close(true);
+      const isServerFull = this.#bytes > 2 * waitingBytesInAllMax;
+      if (waiting > (isServerFull ? guaranteedBytes : 2 * waitingBytesMax)) connection.close(true);
     });
     connection.on('flush', () => {
       const flushed = unflushed;

@@ -51,6 +51,9 @@ function bytesOfIPv6(address: string): number[] {
   });
 }
 
+/** Requests are dropped while this many responses are waiting for a congested network. */
+const queuedResponsesMax = 1024;
+
 export type StunServer = {
   /** UDP. */
   readonly port: number;
@@ -73,6 +76,7 @@ export async function createStunServer(
   }
   socket.on('error', onError);
   socket.on('message', (datagram, sender) => {
+    if (socket.getSendQueueCount() >= queuedResponsesMax) return;
     const answer = answerBinding(datagram, sender);
     // An answer that can't be sent is one that is lost: the browser asks again.
     if (answer !== null) socket.send(answer, sender.port, sender.address, (error) => error && onError(error));

@@ -103,7 +103,8 @@ export class Rooms {
     if (room?.seats.get(left.nodeId)?.at !== at) return false;
     room.seats.delete(left.nodeId);
     for (const { socket } of visitorsOf(room)) socket.emit('memberLeft', left);
-    if (room.seats.size === 0)
+    // Emitting can close an overloaded connection, in which case a nested call has already started the timer.
+    if (room.seats.size === 0 && !this.#empty.has(code))
       this.#empty.set(code, setTimeout(() => this.#forget(code), this.limits.emptyRoomGraceMs).unref());
     return true;
   }

@@ -1,0 +1,29 @@
+import type { Server } from 'node:http';
+import type { Socket } from 'node:net';
+import type { Limits } from '../limits.js';
+
+/** Maximum number of unanswered requests on one connection. Browsers do not pipeline requests at all. */
+const pipelinedRequestsMax = 16;
+
+/**
+ * Bounds what TCP connections can make the server hold. Call it after socket.io has attached to `http`, because
+ * socket.io hides its own requests from earlier listeners.
+ */
+export function limitHttpConnections(http: Server, socketPath: string, limits: Limits): void {
+  // Long polling takes two connections per tab. The rest are for page loads.
+  http.maxConnections = 2 * limits.connectionsMax + 4096;
+
+  const unanswered = new WeakMap<Socket, number>();
+  http.prependListener('request', ({ socket }, response) => {
+    const count = (unanswered.get(socket) ?? 0) + 1;
+    unanswered.set(socket, count);
+    response.once('finish', () => unanswered.set(socket, (unanswered.get(socket) ?? 1) - 1));
+    if (count > pipelinedRequestsMax) socket.destroy();
+  });
+
+  // engine.io only half-closes an upgrade to another path, and Node's timeouts no longer apply to that socket.
+  http.on('upgrade', ({ url = '' }, socket) => {
+    if (url.startsWith(`${socketPath}/`)) return;
+    socket.end('HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n', () => socket.destroy());
+  });
+}

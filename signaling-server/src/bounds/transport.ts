@@ -1,0 +1,62 @@
+import type { IncomingMessage } from 'node:http';
+import type { Duplex } from 'node:stream';
+import type { Socket } from 'socket.io';
+import { type ServerOptions, type WebSocket, WebSocketServer } from 'ws';
+
+/**
+ * A WebSocket server that answers a ping only when nothing is waiting to be sent. By default, ws queues a pong for
+ * every ping, without limit, even if the peer never reads.
+ */
+export class BoundedWebSocketServer extends WebSocketServer {
+  constructor(options: ServerOptions) {
+    super({ ...options, autoPong: false });
+  }
+
+  override handleUpgrade(
+    request: IncomingMessage,
+    socket: Duplex,
+    head: Buffer,
+    callback: (webSocket: WebSocket, request: IncomingMessage) => void,
+  ): void {
+    super.handleUpgrade(request, socket, head, (webSocket) => {
+      webSocket.on('ping', (data) => {
+        if (webSocket.bufferedAmount === 0) webSocket.pong(data);
+      });
+      callback(webSocket, request);
+    });
+  }
+}
+
+/** EVENT, ACK and DISCONNECT packets of the main namespace (socket.io protocol, version 5). */
+const transientPacket = /^(?:[23]\d*\[|1$)/;
+
+/** CONNECT, which socket.io keeps for the whole session, and BINARY_EVENT, which it keeps until the one attachment arrives. */
+const retainedPacket = /^(?:0(?:\{|$)|51-\d*\[)/;
+
+/** Maximum length of a retained packet. Parsed JSON can take twenty times the memory of its text. */
+const retainedPacketLengthMax = 1024;
+
+function isSupported(data: unknown): boolean {
+  if (typeof data !== 'string') return data instanceof Uint8Array;
+  return transientPacket.test(data) || (retainedPacket.test(data) && data.length <= retainedPacketLengthMax);
+}
+
+/**
+ * Closes an engine.io connection, after calling `onViolation`, when it sends something that no tab sends and that the
+ * libraries would store or answer without limit: other namespaces, several attachments, or repeated upgrade probes.
+ */
+export function restrictPackets(connection: Socket['conn'], onViolation: () => void): void {
+  const reject = () => {
+    onViolation();
+    connection.close(true);
+  };
+  // engine.io emits `packet` before socket.io decodes the data.
+  connection.on('packet', ({ type, data }: { readonly type: string; readonly data?: unknown }) => {
+    if (type === 'message' && !isSupported(data)) reject();
+  });
+  const probed = new WeakSet<object>();
+  connection.on('upgrading', (transport: object) => {
+    if (probed.has(transport)) reject();
+    probed.add(transport);
+  });
+}

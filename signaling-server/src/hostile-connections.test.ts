@@ -1,0 +1,137 @@
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { signalingVersion } from '@quorate/shared/wire';
+import { expect, it, onTestFinished } from 'vitest';
+import { WebSocket } from 'ws';
+import type { SignalingServer } from './server.js';
+import { eventually, metric, nodeIdOf, openTab, startServer } from './testing/tabs.js';
+
+const hello = `40{"version":${signalingVersion}}`;
+const polling = '/socket.io/?EIO=4&transport=polling';
+
+/** Opens a WebSocket without socket.io's client, which would refuse to send most of these packets. */
+async function openWebSocket({ port }: SignalingServer, query = '') {
+  const tcp = connect(port, '127.0.0.1');
+  const socket = new WebSocket(`ws://127.0.0.1:${port}/socket.io/?EIO=4&transport=websocket${query}`, {
+    createConnection: () => tcp,
+  });
+  onTestFinished(() => socket.terminate());
+  const received: string[] = [];
+  socket.on('message', (data) => received.push(String(data)));
+  await once(socket, 'open');
+  const receive = (part: string) => eventually(() => expect(received.join()).toContain(part));
+  return { socket, tcp, receive };
+}
+
+async function openSession(server: SignalingServer) {
+  const session = await openWebSocket(server);
+  session.socket.send(hello);
+  await session.receive('40{"sid"');
+  return session;
+}
+
+async function pollingSessionId({ url }: SignalingServer): Promise<string> {
+  return JSON.parse((await (await fetch(url + polling)).text()).slice(1)).sid;
+}
+
+const violations = (server: SignalingServer) =>
+  metric(server, 'quorate_refusals_total{reason="bad-message"}');
+
+it.each([
+  ['no argument', '42["error"]'],
+  ['null', '42["error",null]'],
+  ['32,000 arguments', `42["error"${',0'.repeat(32_000)}]`],
+])('rejects an event named "error" with %s like any unknown event', async (_name, packet) => {
+  const { socket, receive } = await openSession(await startServer());
+  socket.send(packet);
+  await receive('There is no such message');
+  socket.send('421["ping",{}]');
+  await receive('431[{"ok":true}]');
+});
+
+it.each([
+  ['another namespace', '40/admin,'],
+  ['a large handshake', `40{"version":${signalingVersion},"padding":[${'{},'.repeat(20_000)}{}]}`],
+  ['several attachments', '459-["relay"]'],
+  ['a large packet that waits for its attachment', `451-["relay"${',{}'.repeat(20_000)}]`],
+])('closes a connection that sends %s', async (_name, packet) => {
+  const server = await startServer();
+  const { socket } = await openWebSocket(server);
+  socket.send(packet);
+  await once(socket, 'close');
+  expect(await violations(server)).toBe(1);
+});
+
+it('closes a connection that repeats the upgrade probe', async () => {
+  const server = await startServer();
+  const { socket } = await openWebSocket(server, `&sid=${await pollingSessionId(server)}`);
+  socket.send('2probe');
+  socket.send('2probe');
+  await once(socket, 'close');
+  expect(await violations(server)).toBe(1);
+});
+
+it('does not queue pongs for a client that does not read', async () => {
+  const server = await startServer();
+  const { socket, tcp, receive } = await openSession(server);
+  let pongs = 0;
+  socket.on('pong', () => pongs++);
+  socket.pause();
+  // 12 MB, which is more than the kernel buffers.
+  const pings = 100_000;
+  const frame = Buffer.concat([Buffer.of(0x89, 0x80 | 125), Buffer.alloc(4 + 125)]);
+  tcp.write(Buffer.alloc(pings * frame.length, frame));
+  socket.send('42["last"]');
+  await eventually(async () => expect(await violations(server)).toBe(1));
+  socket.resume();
+  await receive('There is no such message');
+  expect(pongs).toBeGreaterThan(0);
+  expect(pongs).toBeLessThan(pings);
+});
+
+it('closes a connection that queues large signals behind a delayed join', async () => {
+  const server = await startServer({ limits: { addressAttemptsMax: 1, slowAttemptMs: 600_000 } });
+  const eve = await openTab(server, 'eve');
+  const join = { code: 'maple-otter-42', name: 'eve', nodeId: eve.nodeId };
+  await eve.say('join', join);
+  eve.socket.emit('join', join, () => undefined);
+  const signal = { to: nodeIdOf('ann'), generation: 1, data: 'x'.repeat(40_000) };
+  for (let i = 0; i < 4; i++) eve.socket.emit('signal', signal, () => undefined);
+  await eventually(() => expect(eve.socket.connected).toBe(false));
+});
+
+it('applies the total backlog limit to answers that are never read', async () => {
+  const server = await startServer({ limits: { waitingBytesInAllMax: 50_000 } });
+  const ann = await openTab(server, 'ann');
+  const session = `${server.url}${polling}&sid=${await pollingSessionId(server)}`;
+  await fetch(session, { method: 'POST', body: hello });
+  // About 170 KB of answers, far below the limit for one connection.
+  for (let i = 0; i < 20; i++)
+    await fetch(session, { method: 'POST', body: Array(30).fill('421["ping",{}]').join('\x1e') });
+  expect(await metric(server, 'quorate_connections')).toBe(1);
+  expect(await ann.say('ping', {})).toEqual({ ok: true });
+});
+
+it('closes a connection that pipelines hundreds of requests, and opens no sessions for them', async () => {
+  const server = await startServer();
+  const socket = connect(server.port, '127.0.0.1').resume();
+  // Closing with unread data resets the connection.
+  const closed = new Promise((resolve) => socket.on('error', resolve).on('close', resolve));
+  socket.write(`GET ${polling} HTTP/1.1\r\nHost: localhost\r\n\r\n`.repeat(500));
+  await closed;
+  expect(await metric(server, 'quorate_connections')).toBeLessThanOrEqual(16);
+});
+
+it('releases the socket of an upgrade to an unknown path, even if the client keeps it open', async () => {
+  const { port } = await startServer();
+  const socket = connect({ port, host: '127.0.0.1', allowHalfOpen: true }).resume();
+  const errors: Error[] = [];
+  socket.on('error', (error) => errors.push(error));
+  socket.write('GET /other HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n');
+  await once(socket, 'end');
+  // Writing fails only if the server has closed its socket in both directions.
+  await eventually(() => {
+    socket.write('x');
+    expect(errors).not.toEqual([]);
+  });
+});

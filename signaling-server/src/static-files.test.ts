@@ -1,0 +1,123 @@
+import { once } from 'node:events';
+import fs from 'node:fs';
+import { connect } from 'node:net';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { text } from 'node:stream/consumers';
+import { gzipSync } from 'node:zlib';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { eventually, startServer } from './testing/tabs.js';
+
+async function serve() {
+  const parent = fs.mkdtempSync(path.join(tmpdir(), 'quorate-static-'));
+  onTestFinished(() => fs.rmSync(parent, { recursive: true }));
+  const fileOf = (name: string) => path.join(parent, 'dist', name);
+  const write = (name: string, content: string | Buffer) => {
+    fs.mkdirSync(path.dirname(fileOf(name)), { recursive: true });
+    fs.writeFileSync(fileOf(name), content);
+  };
+  write('index.html', 'page');
+  write('check/index.html', 'check');
+  write('assets/app.js', 'script');
+  write('assets/app.js.gz', gzipSync('script'));
+  write('../secret.txt', 'secret');
+  return { ...(await startServer({ staticDir: fileOf('') })), fileOf, write };
+}
+
+/** Calls `change` just before each file is opened, after its size has been read. Returns the opened streams. */
+function interceptOpen(change: (file: fs.PathLike) => void): fs.ReadStream[] {
+  const streams: fs.ReadStream[] = [];
+  const { createReadStream } = fs;
+  const spy = vi.spyOn(fs, 'createReadStream').mockImplementation((file, options) => {
+    change(file);
+    const stream = createReadStream(file, options);
+    streams.push(stream);
+    return stream;
+  });
+  onTestFinished(() => spy.mockRestore());
+  return streams;
+}
+
+const get = (target: string, headers = '') => `GET ${target} HTTP/1.1\r\nHost: localhost\r\n${headers}\r\n`;
+
+function exchange(port: number, requests: string): Promise<string> {
+  const socket = connect(port, '127.0.0.1');
+  socket.write(requests);
+  return text(socket);
+}
+
+it.each(['bytes=2-1', 'bytes=-0', 'bytes=99-', 'bytes=0-1,1-0'])('ignores Range: %s', async (range) => {
+  const { url } = await serve();
+  const response = await fetch(url, { headers: { range } });
+  expect([response.status, await response.text()]).toEqual([200, 'page']);
+});
+
+it('follows files that are deleted, replaced and added while it runs', async () => {
+  const { url, fileOf, write } = await serve();
+  fs.rmSync(fileOf('assets'), { recursive: true });
+  write('index.html', 'a longer page');
+  write('assets/new.js', 'new script');
+  expect((await fetch(`${url}/assets/app.js`)).status).toBe(404);
+  expect(await (await fetch(url)).text()).toBe('a longer page');
+  expect(await (await fetch(`${url}/assets/new.js`)).text()).toBe('new script');
+});
+
+it('responds with an uncached 404 if a file disappears between stat and open', async () => {
+  const { url } = await serve();
+  interceptOpen((file) => fs.rmSync(file));
+  const response = await fetch(`${url}/assets/app.js`);
+  expect([response.status, await response.text()]).toEqual([404, 'Not found.\n']);
+  expect(response.headers.get('cache-control')).toBe('no-store');
+});
+
+it('aborts the response if a file shrinks between stat and open', async () => {
+  const { port } = await serve();
+  interceptOpen((file) => fs.truncateSync(file, 1));
+  // Otherwise the client would read the second response as the rest of the first.
+  expect(await exchange(port, get('/') + get('/healthz', 'Connection: close\r\n'))).not.toContain('ok\n');
+});
+
+it('leaves no file open when a connection with pipelined requests closes', async () => {
+  const { port, url, write } = await serve();
+  write('large.bin', Buffer.alloc(16 * 1024 * 1024));
+  const streams = interceptOpen(() => undefined);
+  const socket = connect(port, '127.0.0.1');
+  socket.write(get('/large.bin').repeat(8));
+  await once(socket, 'readable');
+  socket.destroy();
+  await (await fetch(url)).text();
+  await eventually(() => expect(new Set(streams.map((stream) => stream.closed))).toEqual(new Set([true])));
+});
+
+it('answers pipelined requests in order', async () => {
+  const { port } = await serve();
+  const requests = get('/') + get('/check') + get('/assets/app.js', 'Connection: close\r\n');
+  expect(await exchange(port, requests)).toMatch(/\npageHTTP.*\ncheckHTTP.*\nscript$/s);
+});
+
+it.each(['/../secret.txt', '/%2e%2e/secret.txt', '/..%2fsecret.txt', '/%00.js', '/%.js', '/index.html/a.js'])(
+  'responds to %s with 404',
+  async (target) => {
+    const { port } = await serve();
+    expect(await exchange(port, get(target, 'Connection: close\r\n'))).toMatch(/^HTTP\/1.1 404/);
+  },
+);
+
+it('answers conditional requests', async () => {
+  const { url } = await serve();
+  const etag = (await fetch(url)).headers.get('etag') ?? '';
+  const status = async (headers: Record<string, string>) => (await fetch(url, { headers })).status;
+  // Without a Cache-Control header, fetch would add `no-cache`.
+  expect(await status({ 'if-none-match': etag, 'cache-control': 'max-age=0' })).toBe(304);
+  expect(await status({ 'if-match': '"other"' })).toBe(412);
+});
+
+it.each([
+  ['gzip, br', 'gzip'],
+  ['gzip;q=0.5', 'gzip'],
+  ['gzip;q=0', null],
+])('with Accept-Encoding: %s, the content encoding is %s', async (accepted, encoding) => {
+  const { url } = await serve();
+  const { headers } = await fetch(`${url}/assets/app.js`, { headers: { 'accept-encoding': accepted } });
+  expect([headers.get('content-encoding'), headers.get('vary')]).toEqual([encoding, 'Accept-Encoding']);
+});

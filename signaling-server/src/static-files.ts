@@ -1,0 +1,78 @@
+import { once } from 'node:events';
+import type { ReadStream } from 'node:fs';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { extname } from 'node:path';
+import send from 'send';
+
+/** Content types of the files for which the build writes a `.gz` copy (client/vite.config.ts). */
+const precompressedTypes = new Map([
+  ['.html', 'text/html;charset=utf-8'],
+  ['.js', 'text/javascript'],
+  ['.css', 'text/css'],
+]);
+
+/** Matches an Accept-Encoding header that lists gzip without `q=0`. */
+const acceptsGzip = /\bgzip\b(?! ?; ?q=0(?:\.0*)?(?![.\d]))/i;
+
+/**
+ * Responds with the file at the URL path `path` below `root`, precompressed if possible. The file is looked up on
+ * every request, so the directory may change while the server runs.
+ *
+ * Resolves to false, with nothing sent, if there is no such file. Rejects on I/O errors.
+ */
+export async function serveFile(
+  root: string,
+  path: string,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<boolean> {
+  // A pipelined response that is still queued gets no event when its connection closes, so its file would stay open.
+  if (response.socket === null) await once(response, 'socket');
+  const file = extname(path) === '' ? path.replace(/\/?$/, '/index.html') : path;
+  const type = precompressedTypes.get(extname(file));
+  const headers = {
+    // The names below assets/ contain a content hash.
+    'Cache-Control': file.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache',
+    ...(type === undefined ? {} : { 'Content-Type': type, Vary: 'Accept-Encoding' }),
+  };
+  if (type !== undefined && acceptsGzip.test(request.headers['accept-encoding'] ?? '')) {
+    const gzipHeaders = { ...headers, 'Content-Encoding': 'gzip' };
+    if (await streamFile(root, `${file}.gz`, gzipHeaders, request, response)) return true;
+  }
+  return streamFile(root, file, headers, request, response);
+}
+
+function streamFile(
+  root: string,
+  file: string,
+  headers: Readonly<Record<string, string>>,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<boolean> {
+  const commonHeaders = response.getHeaderNames();
+  return new Promise((resolve, reject) => {
+    response.once('close', () => resolve(true));
+    // The client has no media files, so Range is ignored, as RFC 9110 section 14.2 allows.
+    send(request, file, { root, index: false, acceptRanges: false, lastModified: false })
+      .on('headers', () => {
+        for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
+      })
+      .on('stream', (stream: ReadStream) => {
+        // If the file shrank after its size was read, the client would wait for the missing bytes.
+        stream.once('end', () => {
+          if (stream.bytesRead < Number(response.getHeader('Content-Length'))) response.destroy();
+        });
+      })
+      .on('directory', () => resolve(false))
+      .on('error', (error: Error & { readonly status: number }) => {
+        if (response.headersSent) return reject(error);
+        // The file can disappear between stat and open, when its headers have already been set.
+        for (const name of response.getHeaderNames())
+          if (!commonHeaders.includes(name)) response.removeHeader(name);
+        if (error.status >= 500) reject(error);
+        else if (error.status === 412) response.writeHead(412).end();
+        else resolve(false);
+      })
+      .pipe(response);
+  });
+}
