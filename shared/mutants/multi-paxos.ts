@@ -138,8 +138,8 @@ const accepting: readonly Mutant[] = [
     edits: [
       {
         file: acceptor,
-        find: 'state.accepted[at]?.ballot === ballot) continue;',
-        replace: 'state.accepted[at] !== undefined) continue;',
+        find: 'previous?.ballot !== ballot',
+        replace: 'previous === undefined',
       },
     ],
     nodes: 3,
@@ -152,8 +152,8 @@ const accepting: readonly Mutant[] = [
     edits: [
       {
         file: acceptor,
-        find: 'if (at > lastIndex(state.log) + window ||',
-        replace: 'if (',
+        find: 'if (at >= firstUnchosen + window) break;',
+        replace: '',
       },
     ],
     nodes: 3,

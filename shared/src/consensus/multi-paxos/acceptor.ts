@@ -3,7 +3,7 @@ import { answerAllRetry, tellLeader } from '../client/index.js';
 import { grantLease, lastIndex, ownerOf, promise, writeHardState } from '../log/index.js';
 import { fetchMissing, learnAccepted } from './learner.js';
 import { isBound } from './lease.js';
-import type { Accept, Heartbeat, Prepare, SlotProposal } from './messages.js';
+import { type Accept, type Heartbeat, type Prepare, type SlotProposal, sizeOf } from './messages.js';
 import {
   electionTimer,
   heartbeatTimer,
@@ -15,7 +15,10 @@ import {
   slotKey,
 } from './state.js';
 
-/** What a leader may have open, and as much that an earlier one has left: only a liar has more accepted. */
+/**
+ * Maximum total size of the accepted values that are not known to be chosen. Several leaders can each leave `openBytesMax` behind, so
+ * honest servers can reach it. The first unchosen slot is exempt: choosing it is the only way to free space.
+ */
 const acceptedBytesMax = 2 * openBytesMax;
 
 /**
@@ -53,7 +56,7 @@ function acceptedAfter(
   for (const [key, proposal] of Object.entries(accepted)) {
     const slot = Number(key);
     if (slot <= after) continue;
-    bytes += proposal.value?.length ?? 0;
+    bytes += sizeOf(proposal.value);
     const isFull = told.length === options.valuesPerMessageMax || bytes > options.bytesPerMessageMax;
     if (isFull && told.length > 0) return { told, isWhole: false };
     told.push({ slot, ...proposal });
@@ -67,17 +70,22 @@ export function onAccept(step: Step, from: NodeId, message: Accept): void {
   const { state } = step;
   if (!followLeader(step, from, ballot, chosenIndex)) return;
   const { window } = state.options;
-  let bytes = Object.values(state.accepted).reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
+  const firstUnchosen = lastIndex(state.log) + 1;
+  let bytes = Object.values(state.accepted).reduce((sum, { value }) => sum + sizeOf(value), 0);
   let count = 0;
   for (const value of values) {
     const at = slot + count;
-    bytes += value?.length ?? 0;
-    // Where it would stand, a slot still stands that this disk's log does not hold.
-    if (at > lastIndex(state.log) + window || bytes > acceptedBytesMax) break;
+    // The disk key of this slot still belongs to an earlier slot that is not in the log yet.
+    if (at >= firstUnchosen + window) break;
+    const previous = state.accepted[at];
+    if (at >= firstUnchosen && previous?.ballot !== ballot) {
+      const growth = sizeOf(value) - sizeOf(previous?.value);
+      if (at > firstUnchosen && growth > 0 && bytes + growth > acceptedBytesMax) break;
+      bytes += growth;
+      state.accepted[at] = { ballot, value };
+      record(step, { kind: 'set', key: slotKey(at, window), value: { slot: at, ballot, value } });
+    }
     count += 1;
-    if (at <= lastIndex(state.log) || state.accepted[at]?.ballot === ballot) continue;
-    state.accepted[at] = { ballot, value };
-    record(step, { kind: 'set', key: slotKey(at, window), value: { slot: at, ballot, value } });
   }
   if (count > 0) promise(step, from, { type: 'accepted', ballot, slot, count }, state.durability.lastWrite);
 }

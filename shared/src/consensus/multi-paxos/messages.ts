@@ -5,6 +5,11 @@ import { commandsMax } from './options.js';
 
 /** A change of the store, in its sessions' envelope; null for a no-op, which fills a gap. */
 export type Value = Uint8Array | null;
+
+/** Returns the size of a value in bytes: 0 for a no-op or an empty slot. */
+export function sizeOf(value: Value | undefined): number {
+  return value?.length ?? 0;
+}
 /** What an acceptor has accepted last in a slot. */
 export type Proposal = { readonly ballot: Reign; readonly value: Value };
 export type SlotProposal = Proposal & { readonly slot: Index };

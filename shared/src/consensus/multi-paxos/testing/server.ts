@@ -9,21 +9,22 @@ export type Sent = readonly (readonly [to: string, message: MultiPaxosMessage])[
 
 /** Node `a` of three, whose ballots are 1, 4, 7, or of these. What it says to itself it hears once that is on disk. */
 export class Server extends Solo<MultiPaxosState, MultiPaxosMessage> {
-  constructor(options: object = {}, voters: readonly string[] = ['a', 'b', 'c']) {
-    super(multiPaxosServer, { options: parseOptions(options), voters });
-    this.start(...voters.slice(1));
+  constructor(options: object = {}, voters: readonly string[] = ['a', 'b', 'c'], self = 'a') {
+    super(multiPaxosServer, { options: parseOptions(options), voters, self });
+    this.start(...voters.filter((voter) => voter !== self));
   }
 
   /** All that follows from these effects at this node alone. Answers with what it says to others. */
   settle(effects: readonly Effect<MultiPaxosMessage>[]): Sent {
-    const said = [...sent(effects)];
-    for (let more = [...sent(effects), ...sent(this.flush())]; more.length > 0; ) {
-      const own = more.filter(([to, { type }]) => to === 'a' && type !== 'clientResponses');
-      const next = own.flatMap(([, message]) => this.deliver('a', message));
+    const { self } = this.state;
+    const said = [...sent(effects), ...sent(this.flush())];
+    for (let more = [...said]; more.length > 0; ) {
+      const own = more.filter(([to, { type }]) => to === self && type !== 'clientResponses');
+      const next = own.flatMap(([, message]) => this.deliver(self, message));
       more = [...sent(next), ...sent(this.flush())];
       said.push(...more);
     }
-    return said.filter(([to]) => to !== 'a');
+    return said.filter(([to]) => to !== self);
   }
 
   hear(from: string, message: MultiPaxosMessage): Sent {
