@@ -112,6 +112,21 @@ describe.each(runnableProtocols('log'))('under %s', (name) => {
     expect(group.children('/members')).toEqual([]);
   });
 
+  it('expires a short session on time while a much longer one exists', () => {
+    const group = new Group(name);
+    group.submit(group.other, {
+      op: 'create',
+      path: '/long',
+      value: 0,
+      ephemeral: true,
+      sessionMs: 3_600_000,
+    });
+    group.own(group.guest, '/short');
+    group.guest.crash();
+    group.lab.run(1.5 * sessionMs);
+    expect(group.children()).toEqual(['/long']);
+  });
+
   it('a watch fires once, soon, and in order', () => {
     const group = new Group(name);
     const [first, second] = [group.watch(group.guest, '/a'), group.watch(group.guest, '/b')];

@@ -43,18 +43,22 @@ export class Silence {
   #reign = -1;
   #silent = new Map<number, Silent>();
   #cancel: Cancel | null = null;
+  /** When the next check is due; infinite if none is scheduled. */
+  #dueMs = Number.POSITIVE_INFINITY;
 
   constructor(context: SilenceContext) {
     this.#context = context;
   }
 
-  /** The store may hold sessions now that own something. */
+  /** Schedules the next check, or brings it forward if a session now has a shorter timeout. Call it whenever the store changes. */
   watch(): void {
     const { clock, expiring } = this.#context;
-    if (this.#cancel !== null) return;
-    const shortestMs = Math.min(...expiring().map(({ sessionMs }) => sessionMs));
-    if (!Number.isFinite(shortestMs)) return;
-    this.#cancel = clock.schedule(shortestMs / looksPerSession, () => this.#lookAgain());
+    const afterMs = Math.min(...expiring().map(({ sessionMs }) => sessionMs)) / looksPerSession;
+    const dueMs = clock.nowMs() + afterMs;
+    if (dueMs >= this.#dueMs) return;
+    this.#cancel?.();
+    this.#dueMs = dueMs;
+    this.#cancel = clock.schedule(afterMs, () => this.#lookAgain());
   }
 
   image(): SilenceImage {
@@ -69,6 +73,7 @@ export class Silence {
     for (const one of this.#silent.values())
       if (one.request !== null) hear(one.request, (ok) => this.#claimed(one, ok));
     this.#cancel = looks && clock.resume(looks, () => this.#lookAgain());
+    this.#dueMs = looks?.[0] ?? Number.POSITIVE_INFINITY;
   }
 
   /** This node has slept, or was slow: it doesn't know who was silent. */
@@ -82,6 +87,7 @@ export class Silence {
 
   #lookAgain(): void {
     this.#cancel = null;
+    this.#dueMs = Number.POSITIVE_INFINITY;
     this.#look();
     this.watch();
   }
