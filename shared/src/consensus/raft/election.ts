@@ -18,9 +18,11 @@ import { persistHardState, resetElectionTimer, type Step, send } from './step.js
 /** Section 5.2: no word of a leader for a whole election timeout. */
 export function onElectionTimeout(step: Step): void {
   const { state } = step;
-  if (state.role.name === 'leader' || !mayBeCandidate(state)) return;
-  // A log that is about to be replaced leads nobody.
-  if (state.installing !== null || refusesItself(step)) return resetElectionTimer(step);
+  if (state.role.name === 'leader') return;
+  // The log is about to be replaced. The timer keeps running even on a non-voter, which the snapshot may make a voter.
+  if (state.installing !== null) return resetElectionTimer(step);
+  if (!mayBeCandidate(state)) return;
+  if (refusesItself(step)) return resetElectionTimer(step);
   noteFailed(step, state.role);
   state.leader = null;
   if (state.options.preVote) startPreVote(step);

@@ -103,6 +103,15 @@ describe('taking snapshots (section 7)', () => {
 });
 
 describe('installing snapshots (Figure 13)', () => {
+  it('keeps the election timer running while it installs the snapshot that makes it a voter', () => {
+    const state = server({ currentTerm: 3, voters: ['b', 'c', 'd'] });
+    arrive(state, install(9, 3));
+    expect(timeout(state, 'election')).toEqual([{ type: 'setTimer', timer: 'election', afterMs: 150 }]);
+    installed(state, 9);
+    timeout(state, 'election', nowMs + 150);
+    expect(state.role.name).toBe('pre-candidate');
+  });
+
   it('a log that does not reach it is replaced, and the leader hears of it when it is durable', () => {
     const state = server({ currentTerm: 3, terms: [1, 1] });
     expect(acts(arrive(state, install(9, 3)))).toEqual([
