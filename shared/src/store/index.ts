@@ -1,5 +1,5 @@
 export type { SessionNews, WatchEvent } from './belongings.js';
-export { storeSnapshotBytesMax } from './bounds.js';
+export { answersMax, storeSnapshotBytesMax } from './bounds.js';
 export { encodeSaid, type Said, saidBy, type Tally } from './chat.js';
 export {
   type Command,

@@ -11,7 +11,7 @@ import {
   serverInstance,
   type WriteId,
 } from '../../core/index.js';
-import { isClaim } from '../../store/index.js';
+import { answersMax, isClaim } from '../../store/index.js';
 import type { ClientState, Request, ClientStep as Step } from './client-state.js';
 import { firstConfiguration } from './configuration-id.js';
 import { askLeaderInstead, modeOfRead, nearestServer } from './local-reads.js';
@@ -26,7 +26,16 @@ import type { LeaderClientOptions } from './options.js';
 import { noteProposed, ownsNothing } from './ownership.js';
 import { askAgain, enqueue, giveUp, isRead, leaveBatch, refuse, remove, reply, wake } from './requests.js';
 import { askable, isBelieved, isVoterSet, onClusterServers, recallServers } from './servers.js';
-import { bodyOf, onNudge, onOpened, onRead, onResult, openSession, renewIfDue } from './session.js';
+import {
+  bodyOf,
+  firstUnanswered,
+  onNudge,
+  onOpened,
+  onRead,
+  onResult,
+  openSession,
+  renewIfDue,
+} from './session.js';
 
 const incarnationKey = 'incarnation';
 const incarnationWrite: WriteId = 1;
@@ -104,7 +113,8 @@ function step(state: ClientState, event: ProcessEvent<ClientMessage>): Effect<Cl
       break;
   }
   renewIfDue(step);
-  sendWaiting(step);
+  sendCommands(step);
+  sendControls(step);
   return step.effects;
 }
 
@@ -143,7 +153,7 @@ function add(
   const { state } = step;
   const { options } = state;
   if (operation.length > options.commandBytesMax) return refuse(step, request, 'too-large');
-  if (isFull(state, false)) return refuse(step, request, 'busy');
+  if (isFull(state, quotaOf({ action: null, operation }))) return refuse(step, request, 'busy');
   if (mode === 'write' && state.session === null && !state.opening) openSession(step);
   // Nothing was asked for but a session.
   if (operation.length === 0) {
@@ -157,48 +167,55 @@ function add(
 
 function addControl(step: Step, request: RequestId, action: ControlAction): void {
   if (action.kind === 'reconfigure' && !isVoterSet(action.voters)) return refuse(step, request, 'bad-voters');
-  if (isFull(step.state, true)) return refuse(step, request, 'busy');
+  if (isFull(step.state, 'control')) return refuse(step, request, 'busy');
   enqueue(step, request, 'control', new Uint8Array(), action);
 }
 
-/** An administrator's request may wait long for a node that is away: it takes no room of commands. Nor does what the client asks for itself. */
-function isFull({ requests, options }: ClientState, isControl: boolean): boolean {
-  const asked = requests.filter(({ action, request }) => request !== null && (action !== null) === isControl);
-  return asked.length >= options.clientRequestsMax;
+/** Each kind of request has its own `clientRequestsMax`, so that a backlog of commands delays neither administration nor session expiry. */
+type Quota = 'command' | 'control' | 'claim';
+
+function quotaOf({ action, operation }: Pick<Request, 'action' | 'operation'>): Quota {
+  if (action !== null) return 'control';
+  return isClaim(operation) ? 'claim' : 'command';
 }
 
-/** Sends what has not been sent yet, as far as the window has room. */
-function sendWaiting(step: Step): void {
+/** The client's own requests, such as renewals, are not counted. */
+function isFull({ requests, options }: ClientState, quota: Quota): boolean {
+  const counted = requests.filter((each) => each.request !== null && quotaOf(each) === quota);
+  return counted.length >= options.clientRequestsMax;
+}
+
+function isDue({ now }: Step, { batch, resendAt }: Request): boolean {
+  return batch === 0 && resendAt <= now;
+}
+
+/** Sends the reads and writes that are due, as far as the window allows. */
+function sendCommands(step: Step): void {
   const { state } = step;
   if (state.batches.length >= batchesMax) return;
-  // Administrators' requests have a window of their own, of the same size.
-  let controlsLeft =
-    batchesMax - state.requests.filter(({ action, batch }) => action !== null && batch !== 0).length;
+  // The store keeps `answersMax` answers from the first unanswered command on, and ends a session that needs more.
+  let sequencesLeft = state.session === null ? 0 : firstUnanswered(state) + answersMax - state.nextSequence;
   const waiting = state.requests.filter(
-    ({ action, batch, mode, resendAt }) =>
-      batch === 0 &&
-      resendAt <= step.now &&
-      mode !== 'localRead' &&
-      (mode !== 'write' || state.session !== null) &&
-      (action === null || controlsLeft-- > 0),
+    (request) =>
+      isDue(step, request) &&
+      request.action === null &&
+      request.mode !== 'localRead' &&
+      (request.mode !== 'write' || request.sequence > 0 || sequencesLeft-- > 0),
   );
   for (let from = 0; from < waiting.length && state.batches.length < batchesMax; ) {
     from += sendBatch(step, waiting.slice(from, from + requestsPerMessageMax));
   }
 }
 
-/** Sends as many of `requests` as one message carries. Answers with how many that is. */
+/** Sends as many of `requests` as fit in one message, and returns how many that is. */
 function sendBatch(step: Step, requests: readonly Request[]): number {
   const { state } = step;
   const batch = state.nextBatch++;
-  const [first] = requests;
-  if (first?.action) return sendControl(step, first, first.action, batch);
   const sent: ClientRequest[] = [];
   let bytes = 0;
   for (const request of requests) {
     bytes += request.operation.length;
-    const isFull = bytes > requestBytesPerMessageMax && sent.length > 0;
-    if (isFull || request.action !== null) break;
+    if (bytes > requestBytesPerMessageMax && sent.length > 0) break;
     sent.push(toMessage(step, request, batch));
   }
   state.batches.push({ batch, open: sent.length });
@@ -207,14 +224,23 @@ function sendBatch(step: Step, requests: readonly Request[]): number {
   return sent.length;
 }
 
-/** An administrator's request goes alone, and no command waits for its answer. */
-function sendControl(step: Step, sent: Request, action: ControlAction, batch: number): number {
+/**
+ * Sends the control requests that are due, one per message, within a window of their own. The one that has waited longest goes first:
+ * otherwise retries of a stuck membership change would keep out the request that cancels it.
+ */
+function sendControls(step: Step): void {
   const { state } = step;
-  markSent(step, sent, batch);
   const { self: client, configuration } = state;
-  const { id: request } = sent;
-  sendToServer(step, { type: 'controlRequest', client, hops: 0, configuration, request, action });
-  return 1;
+  const controls = state.requests.filter(
+    (each): each is Request & { action: ControlAction } => each.action !== null,
+  );
+  const inFlight = controls.filter(({ batch }) => batch !== 0).length;
+  const due = controls.filter((control) => isDue(step, control)).sort((a, b) => a.resendAt - b.resendAt);
+  for (const control of due.slice(0, batchesMax - inFlight)) {
+    markSent(step, control, state.nextBatch++);
+    const { id: request, action } = control;
+    sendToServer(step, { type: 'controlRequest', client, hops: 0, configuration, request, action });
+  }
 }
 
 /** Waits for no other request: the server that answers it may be cut off from the leader. */

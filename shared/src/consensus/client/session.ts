@@ -31,8 +31,8 @@ export function bodyOf(state: ClientState, { mode, sequence, operation }: Reques
   return encodeEnvelope({ client, session, sequence, firstUnanswered: first, heard, operation });
 }
 
-/** Answers before it may be forgotten: nobody waits for them any more. */
-function firstUnanswered(state: ClientState): number {
+/** Returns the lowest sequence number that is still unanswered, whether in flight or waiting for a retry. The store may drop earlier answers. */
+export function firstUnanswered(state: ClientState): number {
   const first = state.requests.find(({ sequence }) => sequence > 0);
   return first?.sequence ?? state.nextSequence;
 }

@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest';
 import { type Effect, emptyDisk, type ProcessEvent } from '../../core/index.js';
-import { createStore, decodeLogCommand, encodeAnswer, encodeOpenSession } from '../../store/index.js';
+import {
+  answersMax,
+  createStore,
+  decodeLogCommand,
+  encodeAnswer,
+  encodeClaim,
+  encodeOpenSession,
+} from '../../store/index.js';
 import { told } from '../../testing/index.js';
 import { leaderClient } from './client.js';
 import type { ClientState } from './client-state.js';
@@ -210,7 +217,7 @@ test('a message carries so many requests at most, and an administrator’s goes 
     [
       (each) =>
         each.step({ type: 'control', request: 1_000, action: { kind: 'transferLeadership', to: 's2' } }),
-      [],
+      ['s1 <- 607 transferLeadership'],
     ],
     [(each) => each.read(1_001), []],
     [
@@ -219,13 +226,9 @@ test('a message carries so many requests at most, and an administrator’s goes 
     ],
     [
       (each) => sent(each.hear('s1', 's1', ok(4, bytes('x')))),
-      ['reply, request 3, result "x"', 's1 <- 51.. 88'],
+      ['reply, request 3, result "x"', 's1 <- 51.. 89'],
     ],
-    [
-      (each) => sent(each.hear('s1', 's1', ok(5, bytes('x')))),
-      ['reply, request 4, result "x"', 's1 <- 607 transferLeadership', 's1 <- 60.. 1'],
-    ],
-    [(each) => sent(each.hear('s1', 's1', ok(6, bytes('x')))), ['reply, request 5, result "x"']],
+    [(each) => sent(each.hear('s1', 's1', ok(5, bytes('x')))), ['reply, request 4, result "x"']],
   ]);
 });
 
@@ -437,8 +440,6 @@ test('each life of a client has a number, which is written before anything is as
 });
 
 test('a client takes as much as its options say, and no more', () => {
-  const transfer = (request: number) =>
-    ({ type: 'control', request, action: { kind: 'transferLeadership', to: 's2' } }) as const;
   const small = new Uint8Array(1_024);
   play(ready({ clientRequestsMax: 2, commandBytesMax: small.length }), [
     [(z) => z.write(2, small), ['s1 <- 3 write 2 from 2']],
@@ -459,4 +460,62 @@ test('a client is seen with its session, whom it asks, and what it waits for', (
     leader: 's1',
     detail: { session: 1, requests: 5, messages: 4 },
   });
+});
+
+const transfer = (request: number): Body => ({
+  type: 'control',
+  request,
+  action: { kind: 'transferLeadership', to: 's2' },
+});
+
+test('counts session expiry claims separately from commands', () => {
+  const claim = encodeClaim({ session: 7, lastUse: 9 });
+  play(ready({ clientRequestsMax: 1 }), [
+    [(z) => z.write(2), ['s1 <- 3 write 2 from 2']],
+    [(z) => z.write(3, claim), ['s1 <- 4 write 3 from 2']],
+    [(z) => z.write(4, claim), ['refuse, request 4, error busy']],
+    [(z) => z.hear('s1', 's1', ok(3, result('x'))), ['reply, request 2, result "x"']],
+    [(z) => z.write(5), ['s1 <- 5 write 4 from 3']],
+  ]);
+});
+
+test('sends a control request while the command window is full', () => {
+  const z = ready();
+  for (const request of [2, 3, 4, 5, 6]) z.read(request);
+  expect(z.step(transfer(7))).toEqual(['s1 <- 8 transferLeadership']);
+});
+
+test('gives a waiting control request the next free slot, so that it can cancel a stuck one', () => {
+  const z = ready();
+  for (const request of [3, 4, 5, 6]) z.step(transfer(request));
+  const cancel = { kind: 'reconfigure', voters: ['s1', 's2', 's3'] } as const;
+  expect(z.step({ type: 'control', request: 7, action: cancel })).toEqual([]);
+  expect(z.wake(100).filter((line) => line.includes('<-'))).toEqual([
+    's2 <- 7 reconfigure',
+    's2 <- 3 transferLeadership',
+    's2 <- 4 transferLeadership',
+    's2 <- 5 transferLeadership',
+  ]);
+});
+
+test('does not run further ahead of an unanswered command than the store keeps answers', () => {
+  const z = ready();
+  z.write(2);
+  const replies: string[] = [];
+  for (let id = 4; id < answersMax + 3; id++) {
+    z.write(id);
+    replies.push(...z.hear('s1', 's1', ok(id, result('x'))));
+  }
+  expect([replies.length, z.state.nextSequence]).toEqual([answersMax - 1, answersMax + 2]);
+  const [id, sequence] = [answersMax + 3, answersMax + 2];
+  play(z, [
+    [(each) => each.write(id), []],
+    [(each) => each.read(id + 1), [`s1 <- ${id + 1} read`]],
+    [(each) => each.hear('s1', 's1', busy(3)), ['retry in 20 ms']],
+    [(each) => each.wake(20).filter((line) => line.includes('<-')), ['s1 <- 3 write 2 from 2']],
+    [
+      (each) => each.hear('s1', 's1', ok(3, result('x'))),
+      ['reply, request 2, result "x"', `s1 <- ${id} write ${sequence} from ${sequence}`],
+    ],
+  ]);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { encodeAnswer } from '../../store/index.js';
+import { encodeAnswer, encodeClaim } from '../../store/index.js';
 import {
   answered,
   answers,
@@ -151,6 +151,26 @@ describe('the client (4.1)', () => {
       [4, 'session-expired'],
     ]);
     expect(sequencesIn(requestsIn(effects)[0]?.request)).toEqual(['openSession']);
+  });
+
+  it('does not count the answered commands of a partly answered request against its limit', () => {
+    const client = new Client({ clientRequestsMax: 2 });
+    client.propose();
+    client.propose();
+    for (const from of ['r0', 'r1']) client.hear(from, life + 1, opened);
+    for (const from of ['r0', 'r1']) client.hear(from, life + 2, answered(0));
+    expect(answers(client.propose())).toEqual([]);
+    expect(answers(client.propose())).toEqual([[4, 'busy']]);
+  });
+
+  it('counts session expiry claims separately from commands', () => {
+    const client = ready({ clientRequestsMax: 1 });
+    const claim = encodeClaim({ session: 7, lastUse: 9 });
+    const effects = [client.propose(), client.propose(claim), client.propose(claim), client.propose()];
+    expect(answers(effects.flat())).toEqual([
+      [4, 'busy'],
+      [5, 'busy'],
+    ]);
   });
 
   it('refuses more than its bounds', () => {

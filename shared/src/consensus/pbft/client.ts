@@ -9,7 +9,14 @@ import {
   type RequestId,
   serverInstance,
 } from '../../core/index.js';
-import { encodeEnvelope, encodeOpenSession, isWatch, readAnswer, renewal } from '../../store/index.js';
+import {
+  encodeEnvelope,
+  encodeOpenSession,
+  isClaim,
+  isWatch,
+  readAnswer,
+  renewal,
+} from '../../store/index.js';
 import { endRenewal, loseAll, noteProposed, renewalsMax, renewLater, takeNews } from '../client/index.js';
 import { primaryOf } from './certificates.js';
 import {
@@ -99,9 +106,9 @@ function add(step: ClientStep, request: RequestId, mode: 'write' | 'read', opera
   const { state } = step;
   const { options } = state;
   if (operation.length > options.commandBytesMax) return refuse(step, request, 'too-large');
-  // What it asks for itself takes no room of its user's.
-  const open = [...state.waiting, ...state.sent.flatMap(({ asked }) => asked)].filter(
-    (asked) => asked?.request !== null,
+  // The client's own requests are not counted. Expiry claims are counted separately, so that a backlog of commands cannot block them.
+  const open = unanswered(state).filter(
+    (asked) => asked.request !== null && isClaim(asked.operation) === isClaim(operation),
   );
   if (open.length >= options.clientRequestsMax) return refuse(step, request, 'busy');
   // Nothing was asked for but a session.
@@ -117,6 +124,11 @@ function add(step: ClientStep, request: RequestId, mode: 'write' | 'read', opera
   // A read of the stores takes no session; one that is ordered is a command like any other.
   const needsSession = mode === 'write' || isOrdered || !options.readOnlyOptimisation;
   if (needsSession && state.session === null && !state.isOpening) openSession(step);
+}
+
+/** Returns the operations that are waiting to be sent or answered. */
+function unanswered({ waiting, sent }: ClientState): readonly Asked[] {
+  return [...waiting, ...sent.flatMap(({ asked }) => asked)].filter((asked) => asked !== null);
 }
 
 function enqueue(
@@ -135,14 +147,13 @@ function enqueue(
 
 /** Who owns something says that it is still there, and hears of its watches by that. */
 function renewIfDue(step: ClientStep): void {
-  const { ownership, session, waiting, sent, options } = step.state;
+  const { ownership, session, options } = step.state;
   if (ownership.sessionMs === 0 || session === null) return;
   // One replica that speaks of news without end must not have all write renewals without end.
   const nudgedAt = ownership.isNudged ? ownership.askedAt + options.retryMinMs : Number.POSITIVE_INFINITY;
   const dueAt = Math.min(ownership.renewAt, nudgedAt);
   if (dueAt > step.now) return wake(step, dueAt);
-  const all = [...waiting, ...sent.flatMap(({ asked }) => asked)];
-  const underWay = all.filter((asked) => asked !== null && isRenewal(asked)).length;
+  const underWay = unanswered(step.state).filter(isRenewal).length;
   if (underWay >= (ownership.renewAt <= step.now ? renewalsMax : 1)) return;
   ownership.isNudged = false;
   ownership.askedAt = step.now;
@@ -371,9 +382,8 @@ function onResult(step: ClientStep, asked: Asked, result: Uint8Array): void {
   if (isExpired) expireSession(step);
 }
 
-function isWatching({ waiting, sent }: ClientState): boolean {
-  const all = [...waiting, ...sent.flatMap(({ asked }) => asked)];
-  return all.some((asked) => asked !== null && isWatch(asked.operation));
+function isWatching(state: ClientState): boolean {
+  return unanswered(state).some(({ operation }) => isWatch(operation));
 }
 
 /**

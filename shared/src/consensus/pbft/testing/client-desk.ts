@@ -8,7 +8,7 @@ import { type PbftOptions, parseOptions } from '../options.js';
 export const voters = ['r0', 'r1', 'r2', 'r3'];
 /** Its requests are numbered from here on. */
 export const life = 2 ** 32;
-const operation = Uint8Array.of(1, 2, 3);
+const operation: Uint8Array = Uint8Array.of(1, 2, 3);
 export const opened = createStore().apply(1, encodeOpenSession('client', 'z'));
 export const answered = (byte: number): Uint8Array =>
   encodeAnswer({ kind: 'result', result: Uint8Array.of(byte) });
