@@ -21,6 +21,8 @@ const acknowledge = (sequence: number, reaches?: readonly string[]): BestEffortM
   ...(reaches === undefined ? {} : { reaches }),
 });
 
+const names = (count: number): string[] => Array.from({ length: count }, (_, i) => `n${i}`);
+
 function started(...linked: readonly string[]): Server {
   const server: Server = new Solo(bestEffortServer, { options: parseOptions({}) });
   server.start(...linked);
@@ -66,7 +68,7 @@ describe('a sender', () => {
   test('seeks 64 links at a time, and lets one go that has all as soon as another is wanted', () => {
     const a = started('b');
     a.propose(1, 'x');
-    const named = Array.from({ length: 66 }, (_, i) => `n${i}`);
+    const named = names(66);
     expect(wishes(a.deliver('b', acknowledge(1, named)))).toEqual(
       named.slice(0, 64).map((node) => `+${node}`),
     );
@@ -77,6 +79,42 @@ describe('a sender', () => {
     a.step({ type: 'peerUp', peer: 'n7' });
     // Nobody waits: the link is kept for the next broadcast.
     expect(wishes(a.deliver('n7', acknowledge(1)))).toEqual([]);
+  });
+
+  test.each(['connectFailed', 'peerDown'] as const)(
+    'gives the slot of an unreachable node to one that is waiting (%s)',
+    (type) => {
+      const a = started('b');
+      a.propose(1, 'x');
+      a.deliver('b', acknowledge(1, names(65)));
+      expect(wishes(a.step({ type, peer: 'n5' }))).toEqual(['-n5', '+n64']);
+      // Unreachable nodes do not evict each other.
+      expect(wishes(a.step({ type, peer: 'n6' }))).toEqual([]);
+      // A voter that reaches the node again makes it worth another attempt.
+      a.propose(2, 'y');
+      expect(wishes(a.deliver('b', acknowledge(2, ['n5'])))).toEqual(['-n6', '+n5']);
+    },
+  );
+
+  test('keeps the slot of a node that is connected despite a failed attempt', () => {
+    const a = started('b');
+    a.propose(1, 'x');
+    a.deliver('b', acknowledge(1, names(64)));
+    a.step({ type: 'connectFailed', peer: 'n5' });
+    for (const peer of ['n5', 'n6']) a.step({ type: 'peerUp', peer });
+    a.step({ type: 'connectFailed', peer: 'n6' });
+    a.propose(2, 'y');
+    expect(wishes(a.deliver('b', acknowledge(2, ['new'])))).toEqual([]);
+  });
+
+  test('forgets an unreachable node to make room for a newly named one', () => {
+    const a = started('b');
+    a.propose(1, 'x');
+    a.deliver('b', acknowledge(1, names(254)));
+    for (const peer of names(254)) a.step({ type: 'connectFailed', peer });
+    a.propose(2, 'y');
+    expect(wishes(a.deliver('b', acknowledge(2, ['new'])))).toContain('+new');
+    expect(Object.keys(a.state.peers)).toHaveLength(256);
   });
 
   test('lets the links go a minute after the last broadcast, but for those that something is still to go over', () => {

@@ -24,29 +24,41 @@ export function reached({ state }: Step, sender: NodeId): { readonly reaches?: r
 }
 
 /** Nodes that were unknown are owed the message that was just acknowledged, and all later ones. */
-export function meet({ state }: Step, nodes: readonly NodeId[], owed: readonly Pending[]): void {
-  const { self, peers } = state;
+export function meet(step: Step, nodes: readonly NodeId[], owed: readonly Pending[]): void {
+  const { self, peers } = step.state;
   for (const node of nodes) {
-    if (node === self || Object.hasOwn(peers, node) || Object.keys(peers).length >= nodesMax) continue;
+    const known = Object.hasOwn(peers, node) ? peers[node] : undefined;
+    // A voter reaches it, so it is worth requesting the link again.
+    if (known?.isSought === false) known.isUnreachable = false;
+    if (node === self || known !== undefined) continue;
+    if (Object.keys(peers).length >= nodesMax) {
+      const unreachable = Object.keys(peers).find((other) => peers[other]?.isUnreachable);
+      if (unreachable === undefined) continue;
+      forgetPeer(step, unreachable);
+    }
     peers[node] = createPeer(owed.map((message) => ({ ...message, sentAtMs: null })));
   }
 }
 
 /**
- * Asks for links to nodes that are owed something and have none, some at a time: a node that has all makes room for the next. Links to
- * voters are wished for from the start.
+ * Requests links to the nodes that have pending messages, `soughtMax` at a time. A waiting node takes the slot of an unreachable node, or
+ * else of one that has acknowledged everything. Links to voters are requested at start-up.
  */
 export function seekLinks(step: Step): void {
   const { state, effects } = step;
-  const done = Object.entries(state.peers).filter(([, peer]) => peer.isSought && peer.pending.length === 0);
-  let sought = Object.values(state.peers).filter(({ isSought }) => isSought).length;
+  const holders = Object.entries(state.peers).filter(([, { isSought }]) => isSought);
+  const done = holders.filter(([, { pending }]) => pending.length === 0);
+  const unreachable = holders.filter(([, { pending, isUnreachable }]) => pending.length > 0 && isUnreachable);
+  let sought = holders.length;
   for (const [node, peer] of Object.entries(state.peers)) {
     if (peer.isUp || peer.isSought || peer.pending.length === 0 || state.voters.includes(node)) continue;
     if (sought >= soughtMax) {
-      const [another, served] = done.shift() ?? [];
-      if (another === undefined || served === undefined) break;
-      served.isSought = false;
-      effects.push({ type: 'disconnect', peer: another });
+      // Unreachable nodes must not evict each other: every failed attempt would start another.
+      const evicted = (peer.isUnreachable ? undefined : unreachable.shift()) ?? done.shift();
+      if (evicted === undefined) continue;
+      const [other, holder] = evicted;
+      holder.isSought = false;
+      effects.push({ type: 'disconnect', peer: other });
       sought -= 1;
     }
     sought += 1;
@@ -54,6 +66,13 @@ export function seekLinks(step: Step): void {
     effects.push({ type: 'connect', peer: node });
   }
   keepLinks(step);
+}
+
+/** Marks a node as unreachable if the link that was requested for it has failed or ended. */
+export function onLinkFailed(step: Step, node: NodeId): void {
+  const peer = step.state.peers[node];
+  if (peer?.isSought === true && !peer.isUp) peer.isUnreachable = true;
+  seekLinks(step);
 }
 
 /** Lets go the links over which nothing is to go. */
@@ -68,17 +87,20 @@ export function letLinksGo(step: Step): void {
 }
 
 /** Forgets a node to make room for one more: one without a link, if there is one, and a voter last. */
-export function forgetPeerBeyond({ state, effects }: Step): void {
-  const { peers, voters } = state;
+export function forgetPeerBeyond(step: Step): void {
+  const { peers, voters } = step.state;
   const nodes = Object.keys(peers);
   if (nodes.length < nodesMax) return;
   const isDown = (node: NodeId): boolean => peers[node]?.isUp !== true;
   const isGuest = (node: NodeId): boolean => !voters.includes(node);
   const oldest =
     nodes.find((node) => isDown(node) && isGuest(node)) ?? nodes.find(isDown) ?? nodes.find(isGuest);
-  if (oldest === undefined) return;
-  if (peers[oldest]?.isSought === true) effects.push({ type: 'disconnect', peer: oldest });
-  delete peers[oldest];
+  if (oldest !== undefined) forgetPeer(step, oldest);
+}
+
+function forgetPeer({ state: { peers }, effects }: Step, node: NodeId): void {
+  if (peers[node]?.isSought === true) effects.push({ type: 'disconnect', peer: node });
+  delete peers[node];
 }
 
 function keepLinks({ state, effects }: Step): void {

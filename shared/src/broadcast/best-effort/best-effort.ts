@@ -12,7 +12,15 @@ import { encodeAccepted } from '../common/accepted.js';
 import { readIncarnation, writeIncarnation } from '../common/incarnation.js';
 import { deliveredShown } from '../common/observe.js';
 import { add, advance, createReceived } from '../common/received.js';
-import { forgetPeerBeyond, letGoTimer, letLinksGo, meet, reached, seekLinks } from './audience.js';
+import {
+  forgetPeerBeyond,
+  letGoTimer,
+  letLinksGo,
+  meet,
+  onLinkFailed,
+  reached,
+  seekLinks,
+} from './audience.js';
 import { type Acknowledge, type BestEffortMessage, type Broadcast, nodesMax } from './messages.js';
 import type { BestEffortOptions } from './options.js';
 import {
@@ -70,6 +78,8 @@ function handle(step: Step, event: ProcessEvent<BestEffortMessage>): void {
       return onPeerUp(step, event.peer);
     case 'peerDown':
       return onPeerDown(step, event.peer);
+    case 'connectFailed':
+      return onLinkFailed(step, event.peer);
     case 'timeout':
       if (event.timer === letGoTimer) return letLinksGo(step);
       state.isTimerSet = false;
@@ -231,6 +241,7 @@ function onPeerUp(step: Step, node: NodeId): void {
   const peer = peers[node] ?? createPeer();
   peers[node] = peer;
   peer.isUp = true;
+  peer.isUnreachable = false;
   // Messages that were under way when the link ended may be lost.
   for (const message of peer.pending) message.sentAtMs = null;
   sendPending(step, node);
@@ -241,7 +252,7 @@ function onPeerDown(step: Step, node: NodeId): void {
   const { peers } = step.state;
   const peer = Object.hasOwn(peers, node) ? peers[node] : undefined;
   if (peer !== undefined) peer.isUp = false;
-  seekLinks(step);
+  onLinkFailed(step, node);
 }
 
 /** Makes room for one more, at the cost of the first that can't be reached. */

@@ -14,6 +14,8 @@ export type Peer = {
   isUp: boolean;
   /** This node has asked for a link to it, though it has no vote, to send it something. */
   isSought: boolean;
+  /** The link that this node requested failed or ended, so the node may have left for good. */
+  isUnreachable: boolean;
   /** Oldest first. */
   readonly pending: Pending[];
 };
@@ -60,5 +62,5 @@ export function createState({ self, voters, options }: ProcessInit<BestEffortOpt
 }
 
 export function createPeer(pending: Pending[] = []): Peer {
-  return { isUp: false, isSought: false, pending };
+  return { isUp: false, isSought: false, isUnreachable: false, pending };
 }
