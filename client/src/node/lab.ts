@@ -1,6 +1,13 @@
 import type { ControlAction, InstanceName, NodeId, RunId } from '@quorate/shared/core';
 import type { FaultEntry, LiarSpec } from '@quorate/shared/faults';
-import type { InputRecording, LabStep, RequestAnswer, StepError, Until } from '@quorate/shared/host';
+import type {
+  InputRecording,
+  LabStep,
+  Membership,
+  RequestAnswer,
+  StepError,
+  Until,
+} from '@quorate/shared/host';
 import type { WireErrorCode } from '@quorate/shared/wire';
 import type { Scheduler } from '../mesh/index.js';
 import type { StoredKeys } from './keys/index.js';
@@ -88,6 +95,7 @@ export class Lab {
   #pace = { pace: 1, paused: false };
   #isRead = false;
   #administrators: readonly NodeId[] | null = [];
+  #membership: Extract<ToLab, { type: 'membership' }> | null = null;
   #pausesAt: { readonly run: RunId; readonly until: Until | null } | null = null;
   /** How this node lies, by run; each new worker is told. */
   readonly #lies = new Map<RunId, LiarSpec>();
@@ -167,6 +175,12 @@ export class Lab {
     if (nodes?.join() === this.#administrators?.join()) return;
     this.#administrators = nodes;
     this.#post({ type: 'administrators', nodes });
+  }
+
+  /** Sets who takes part in a run, now and after each restart. The runtime authorises every incoming frame against it. */
+  setMembership(run: RunId, membership: Membership): void {
+    this.#membership = { type: 'membership', run, membership };
+    this.#post(this.#membership);
   }
 
   /** Lets the node pause by itself at this milestone, before it is told to go on; null calls it off. */
@@ -343,6 +357,7 @@ export class Lab {
     this.#post({ type: 'pace', ...this.#pace });
     this.#post({ type: 'read', isRead: this.#isRead });
     this.#post({ type: 'administrators', nodes: this.#administrators });
+    if (this.#membership !== null) this.#post(this.#membership);
     for (const [node, publicKey] of this.#publicKeys) this.#post({ type: 'publicKey', node, publicKey });
     for (const peer of this.#peers) this.#post({ type: 'peer', peer, up: true });
     for (const run of this.#ended) this.#post({ type: 'end', run });

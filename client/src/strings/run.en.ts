@@ -151,6 +151,7 @@ export const runEn = {
       crashed: 'receiver down',
       'stale-run': 'old run',
       'no-instance': 'no such part',
+      unauthorised: 'sender not authorised',
       invalid: 'invalid',
       forged: 'forged',
     },

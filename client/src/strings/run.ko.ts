@@ -151,6 +151,7 @@ export const runKo: RunStrings = {
       crashed: '받을 노드 꺼짐',
       'stale-run': '지난 실행',
       'no-instance': '받을 곳 없음',
+      unauthorised: '보낼 권한 없음',
       invalid: '잘못됨',
       forged: '위조됨',
     },

@@ -1,6 +1,7 @@
 import type { Mutant } from '../mutant.js';
 
 const instance = 'host/instance';
+const authorisation = 'host/messages/authorisation';
 const heldSends = 'host/messages/held-sends';
 
 /** What the host owes every protocol: the contract in `shared/src/core/process.ts`. */
@@ -119,13 +120,27 @@ export const host: readonly Mutant[] = [
     breaks: 'Only an administrator changes voters or leader.',
     edits: [
       {
-        file: 'host/messages/arrivals',
-        find: 'asker === null || host.isAdministrator(asker)',
-        replace: 'asker !== host.self',
+        file: authorisation,
+        find: 'asker === null || this.#host.isAdministrator(asker)',
+        replace: 'true',
       },
     ],
     nodes: 3,
     seedsMax: 100,
     foundBy: ['administrators'],
+  },
+  {
+    name: 'accept-server-messages-from-anyone',
+    breaks: 'Server-to-server messages count only from the servers of the run.',
+    edits: [
+      {
+        file: authorisation,
+        find: 'return servers.includes(node) && (protocol.voters.canChange || voters.includes(node));',
+        replace: 'return true;',
+      },
+    ],
+    nodes: 3,
+    seedsMax: 30,
+    foundBy: ['own-code'],
   },
 ];

@@ -21,6 +21,7 @@ export * from './protocol.js';
 export * from './quorum.js';
 export * from './random.js';
 export * from './report-rules.js';
+export * from './senders.js';
 export * from './signed.js';
 export * from './step.js';
 export * from './timer-queue.js';

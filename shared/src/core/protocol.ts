@@ -6,6 +6,7 @@ import type { InstancePlaces, ProtocolInstances } from './instances.js';
 import type { InvariantChecker } from './invariants.js';
 import type { RandomState } from './random.js';
 import type { ReportRule } from './report-rules.js';
+import type { Sender } from './senders.js';
 import type { Signed } from './signed.js';
 
 export const protocolNames = [
@@ -145,6 +146,11 @@ export interface Protocol<State, ClientState, Message, Options> {
   parseOptions(given: unknown): Options;
   /** Checks a decoded frame's body; throws with the reason when it is no message of this protocol for that instance. */
   parseMessage(body: unknown, to: InstanceName): Message;
+  /**
+   * Returns who may send this message. The runtime drops it if it comes from anyone else, so no Process sees it. Look the answer up in a
+   * `Senders` table, which has to list every message type.
+   */
+  senderOf(message: Message, options: Options): Sender;
   /** Statements that convince third parties; absent where nothing is signed. */
   readonly signed?: SignedStatements<Message, Options>;
   describe(message: Message): MessageInfo;

@@ -5,6 +5,7 @@ import type { Contradiction } from './evidence/statements.js';
 import type { LabClock } from './lab/lab-clock.js';
 import type { Clock, Crypto, Disk, Network } from './ports.js';
 import type { InputLimits } from './record/input-recording.js';
+import type { Membership } from './run-spec.js';
 
 export type HostPorts = {
   readonly disk: Disk;
@@ -48,4 +49,5 @@ export type HostContext = {
   readonly recordInputs: InputLimits | null;
   /** Whether this node may ask for other voters or another leader. */
   readonly isAdministrator: (node: NodeId) => boolean;
+  readonly membershipOf: (run: RunId) => Membership | null;
 };

@@ -11,7 +11,7 @@ import { sleptMs, stoodStillMs, watchdogMs } from './limits.js';
 import { messageId } from './messages/message-id.js';
 import type { InputLimits, InputRecording } from './record/input-recording.js';
 import type { CreateRun, Run } from './run.js';
-import type { RunSpec } from './run-spec.js';
+import type { Membership, RunSpec } from './run-spec.js';
 import type { RequestAnswer } from './user-requests.js';
 
 export type HostOptions = {
@@ -47,6 +47,8 @@ export type HostOptions = {
   readonly recordInputs?: InputLimits;
   /** Whether another node may ask for other voters or another leader; without it any may. */
   readonly isAdministrator?: (node: NodeId) => boolean;
+  /** Returns a run's current membership. If there is none, the initial voters are its only servers and any node may be a client. */
+  readonly membershipOf?: (run: RunId) => Membership | null;
 };
 
 export type HostParts = {
@@ -103,6 +105,7 @@ export class Host {
       noticeSleep: () => this.#noticeSleep(),
       recordInputs: options.recordInputs ?? null,
       isAdministrator: options.isAdministrator ?? (() => true),
+      membershipOf: options.membershipOf ?? (() => null),
     };
   }
 

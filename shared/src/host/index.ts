@@ -15,5 +15,5 @@ export * from './ports.js';
 export { type InputLimits, type InputRecording, replay } from './record/input-recording.js';
 export { traceAtRealTime } from './record/trace-at-real-time.js';
 export { type CreateRun, createRun } from './run.js';
-export type { RunSpec } from './run-spec.js';
+export type { Membership, RunSpec } from './run-spec.js';
 export type { RequestAnswer } from './user-requests.js';

@@ -1,4 +1,22 @@
-import type { AnyProtocol, InstanceName, NodeId, RunId } from '../core/index.js';
+import {
+  type AnyProtocol,
+  assert,
+  type InstanceName,
+  type NodeId,
+  type ProtocolInstance,
+  type RunId,
+} from '../core/index.js';
+import { decodeFrame } from '../wire/index.js';
+
+/** Who takes part in a run now. It comes from outside the protocol: in a live room, from the signed room document. */
+export type Membership = {
+  /** The initial voters, and every node that has been given a server since in order to become a voter. */
+  readonly servers: readonly NodeId[];
+  /** Whether only the servers take part. Otherwise any node may be a client. */
+  readonly isGroup: boolean;
+  /** Nodes that have been removed from the room, servers included. */
+  readonly removed: readonly NodeId[];
+};
 
 /** Which protocol runs, who votes when it begins, and which of its instances this node has. */
 export type RunSpec = {
@@ -9,3 +27,22 @@ export type RunSpec = {
   readonly options: unknown;
   readonly instances: readonly InstanceName[];
 };
+
+/** Returns the definition of an instance. Throws if the protocol lacks it, or an instance that it uses. */
+export function definitionOf(
+  { instances }: AnyProtocol,
+  name: InstanceName,
+): ProtocolInstance<unknown, unknown, unknown> {
+  const definition = instances[name];
+  assert(definition !== undefined, `this protocol has an instance ${name}`);
+  for (const below of Object.keys(definition.uses ?? {}))
+    assert(instances[below] !== undefined, `there is the ${below} that its ${name} stands on`);
+  return definition;
+}
+
+/** Parses the message in a frame that was delivered to this instance earlier. */
+export function messageIn(protocol: AnyProtocol, name: InstanceName, bytes: Uint8Array): unknown {
+  const frame = decodeFrame(bytes);
+  assert(frame.kind === 'message', 'what was delivered came in a frame for messages');
+  return protocol.parseMessage(frame.body, name);
+}

@@ -1,5 +1,4 @@
 import {
-  assert,
   type ControlAction,
   clientInstance,
   type Delivery,
@@ -10,7 +9,6 @@ import {
   liarsTolerated,
   type NodeId,
   nextUint32,
-  type ProtocolInstance,
   type RandomState,
   type RequestId,
   seedRandom,
@@ -19,7 +17,7 @@ import {
 import type { FaultEntry, LiarSpec } from '../faults/index.js';
 import type { Tally } from '../store/index.js';
 import { decidedLengthMax, type LossReason, type TraceBody, talliedMax } from '../trace/index.js';
-import { decodeFrame, type Frame, shortened } from '../wire/index.js';
+import { type Frame, shortened } from '../wire/index.js';
 import type { HostContext } from './context.js';
 import { Testimony } from './evidence/testimony.js';
 import type { RunImage } from './image/images.js';
@@ -32,6 +30,7 @@ import { signaturesPerMessageMax, snapshotAbandonedMs } from './limits.js';
 import { FaultyLinks, type Touch } from './links/faulty-links.js';
 import { LinkWishes } from './links/link-wishes.js';
 import { Arrivals, type Arrived, type MessageFrame } from './messages/arrivals.js';
+import { Authorisation } from './messages/authorisation.js';
 import { Departures } from './messages/departures.js';
 import { messageId } from './messages/message-id.js';
 import { Signing } from './messages/signing.js';
@@ -39,7 +38,7 @@ import { deliveryTold } from './record/delivery-told.js';
 import { LastDecided } from './record/last-decided.js';
 import { ProposalsTold } from './record/proposals-told.js';
 import { WordsTold } from './record/words-told.js';
-import type { RunSpec } from './run-spec.js';
+import { definitionOf, messageIn, type RunSpec } from './run-spec.js';
 import { type Parcel, SnapshotExchange } from './snapshots/snapshot-exchange.js';
 import { UnderWay } from './under-way.js';
 import { type RequestAnswer, UserRequests } from './user-requests.js';
@@ -51,6 +50,7 @@ export class Run {
   readonly spec: RunSpec;
   readonly #context: HostContext;
   readonly #random: RandomState;
+  readonly #authorisation: Authorisation;
   readonly #links: FaultyLinks;
   readonly #signing: Signing;
   readonly #departures: Departures;
@@ -76,6 +76,7 @@ export class Run {
     this.spec = spec;
     this.#context = context;
     this.#random = seedRandom(context.seed, spec.run);
+    this.#authorisation = new Authorisation(spec, context);
     this.#links = new FaultyLinks(context.self, this.#random);
     this.clock = new LabClock(context.clock, context.clock.nowMs());
     this.#clockFaults = new ClockFaults(context.self, this.clock);
@@ -96,6 +97,7 @@ export class Run {
     this.#arrivals = new Arrivals({
       host: context,
       spec,
+      authorisation: this.#authorisation,
       links: this.#links,
       signing: this.#signing,
       trace: (name, body) => this.#trace(name, body),
@@ -353,20 +355,16 @@ export class Run {
 
   /** Takes a frame of this run, and what it was decoded from. Throws what the protocol's `parseMessage` throws. */
   receive(from: NodeId, frame: Frame, bytes: Uint8Array): void {
+    if (!this.#authorisation.permitsFrame(from, frame)) {
+      if (frame.kind === 'message')
+        this.#lost(frame.to, messageId(from, frame), from, this.#context.self, 'unauthorised');
+      return;
+    }
     if (frame.kind === 'snapshotChunk' || frame.kind === 'snapshotAck')
       return this.#snapshots.receive(from, frame, bytes.length);
     if (frame.kind !== 'message') return this.#testimony.receive(from, frame, bytes.length);
     if (this.#instances.get(frame.to)?.running === true) this.#arrivals.take(from, frame, bytes);
     else this.#lost(frame.to, messageId(from, frame), from, this.#context.self, 'no-instance');
-  }
-
-  #definition(name: InstanceName): ProtocolInstance<unknown, unknown, unknown> {
-    const { instances } = this.spec.protocol;
-    const definition = instances[name];
-    assert(definition !== undefined, `this protocol has an instance ${name}`);
-    for (const below of Object.keys(definition.uses ?? {}))
-      assert(instances[below] !== undefined, `there is the ${below} that its ${name} stands on`);
-    return definition;
   }
 
   #wishesOf(name: InstanceName): LinkWishes {
@@ -383,7 +381,7 @@ export class Run {
   #add(name: InstanceName): Instance {
     const context = this.#context;
     const { protocol } = this.spec;
-    const { process } = this.#definition(name);
+    const { process } = definitionOf(protocol, name);
     const bearsLiars = this.spec.protocol.bears.liars !== undefined;
     const wishes = this.#wishesOf(name);
     const instance: Instance = new Instance(process, {
@@ -429,18 +427,11 @@ export class Run {
       fail: context.fail,
       noticeSleep: context.noticeSleep,
       recordInputs: context.recordInputs,
-      decode: (frame) => this.#decode(name, frame),
+      decode: (frame) => messageIn(protocol, name, frame),
     });
     this.#instances.set(name, instance);
     this.#arrivals.open(name);
     return instance;
-  }
-
-  /** Reads once more the message of a frame that was taken. */
-  #decode(name: InstanceName, bytes: Uint8Array): unknown {
-    const frame = decodeFrame(bytes);
-    assert(frame.kind === 'message', 'what was delivered came in a frame for messages');
-    return this.spec.protocol.parseMessage(frame.body, name);
   }
 
   #trace(instance: InstanceName, body: TraceBody): void {

@@ -8,13 +8,12 @@ import {
   type RandomState,
   seedRandom,
 } from '../core/index.js';
-import { statementBytes } from '../evidence/index.js';
 import { fuzzBytes, isRefusal, mutateBytes, mutateValue, randomBytes } from '../fuzz/index.js';
 import { decodeLogCommand, encodeClaim, encodeEnvelope, encodeOpenSession } from '../store/index.js';
-import { decodeFrame, decodeValue, encodeFrame, encodeValue, type Frame } from '../wire/index.js';
+import { decodeFrame, encodeFrame, encodeValue, type Frame } from '../wire/index.js';
 import { around } from './draw.js';
+import { Impostor, signedBy } from './impostor.js';
 import type { VirtualNode } from './node.js';
-import { oracle } from './oracle.js';
 import { simulatedRun, type World } from './world.js';
 
 const guestId: NodeId = 'guest';
@@ -28,8 +27,8 @@ type Message = Extract<Frame, { kind: 'message' }>;
 
 /**
  * A tab without a vote that means harm. Its users ask for anything, as those at other tabs may; what its client sends is changed, and signed
- * anew; and it sends bytes that are no message, and snapshots that nobody asked for, some of them in a voter's name. Whatever it
- * does, it says nothing that only a server may say: a protocol that bears no liar assumes that much.
+ * anew; and it sends bytes that are no message, and snapshots that nobody asked for, some of them in a voter's name. Under a
+ * consensus protocol it also poses as a server (`Impostor`).
  */
 export class HostileClient {
   readonly #world: World;
@@ -48,11 +47,20 @@ export class HostileClient {
     this.#random = seedRandom(seed, 'hostile client');
     const hasClient = protocol.instances.client !== undefined;
     this.#guest = hasClient ? world.addGuest(guestId, (to, frame) => this.#send(to, frame)) : null;
-    const meanMs = pick(this.#random, [10, 50, 200]);
+    this.#repeat(this.#random, () => this.#attack());
+    // Every participant of a broadcast is a server, and is trusted.
+    if (protocol.kind === 'broadcast') return;
+    const random = seedRandom(seed, 'impostor');
+    const impostor = new Impostor(world, protocol, guestId, random);
+    this.#repeat(random, () => impostor.attack());
+  }
+
+  #repeat(random: RandomState, attack: () => void): void {
+    const meanMs = pick(random, [10, 50, 200]);
     const attackLater = (): void =>
-      void world.scheduler.schedule(around(this.#random, meanMs), () => {
+      void this.#world.scheduler.schedule(around(random, meanMs), () => {
         if (!this.#active) return;
-        this.#attack();
+        attack();
         attackLater();
       });
     attackLater();
@@ -122,7 +130,7 @@ export class HostileClient {
         ? mutateValue(this.#random, message.body, pick(this.#random, this.#said).body)
         : this.#withOtherCommands(message.body, as);
       const read = this.#read({ ...message, body });
-      if (read !== null) return { ...message, body: this.#signed(read) };
+      if (read !== null) return { ...message, body: signedBy(guestId, this.#protocol, read) };
     }
     return message;
   }
@@ -148,18 +156,6 @@ export class HostileClient {
           : this.#withOtherCommands(held, as),
       ]),
     );
-  }
-
-  /** Its own statements, as they read now. */
-  #signed(message: unknown): unknown {
-    const copy = decodeValue(encodeValue(message));
-    for (const part of (this.#protocol.signed?.partsOf(copy) ?? []).toReversed()) {
-      if (part.signer !== guestId) continue;
-      oracle(guestId).sign(statementBytes('', simulatedRun, part), (signature) => {
-        Object.assign(part, { signature });
-      });
-    }
-    return copy;
   }
 
   /** Null where it happens to be a message. */

@@ -52,6 +52,8 @@ export type VirtualNodeOptions = {
   readonly hearsHostile?: boolean;
   /** Whether another node may ask this one for other voters or another leader. */
   readonly isAdministrator?: (node: NodeId) => boolean;
+  /** The nodes that have a server. Defaults to the initial voters. */
+  readonly servers?: readonly NodeId[];
   /** This node holds two statements of one signer that exclude each other. */
   readonly onEvidence?: (node: NodeId, contradiction: Contradiction) => void;
   readonly onStep: (
@@ -165,7 +167,8 @@ export class VirtualNode {
 
   #hostOptions(): Omit<HostOptions, 'self' | 'life'> {
     const { id, seed, scheduler, onTrace, isAdministrator = () => true } = this.#options;
-    const { onEvidence, onStep, onFailure, onNotice, hearsHostile = false } = this.#options;
+    const { onEvidence, onStep, onFailure, onNotice, hearsHostile = false, servers } = this.#options;
+    const membership = servers === undefined ? null : { servers, isGroup: false, removed: [] };
     const life = this.#life;
     const alive = (): boolean => this.#life === life && this.#host !== null;
     return {
@@ -189,6 +192,7 @@ export class VirtualNode {
       onEvidence: (_run, contradiction) => onEvidence?.(id, contradiction),
       onStep: (_run, instance, state, event, effects) => onStep(id, instance, state, event, effects),
       isAdministrator,
+      membershipOf: () => membership,
       onNotify: (_run, notice) => onNotice?.(notice),
     };
   }

@@ -85,6 +85,8 @@ export class World {
   readonly clientOrder: ClientOrder | null;
   /** Who listens for its users to what clients say unasked. */
   onNotice: ((node: VirtualNode, notice: Notice) => void) | null = null;
+  /** Called with every frame that a node sends, guests excepted. */
+  onSend: ((to: NodeId, frame: Uint8Array) => void) | null = null;
   readonly #options: WorldOptions;
   readonly #links: VirtualLinks;
   readonly #byId: Map<NodeId, VirtualNode>;
@@ -308,6 +310,7 @@ export class World {
       linkTryMs: nextInt(seedRandom(seed, 'link-tries'), 1, impatientOneIn) === 1 ? 0 : linkTryMs,
       send: (to, frame) => this.#send(id, to, frame),
       hearsHostile,
+      servers: this.#options.nodes,
       isAdministrator: (node) => !this.#isGuest(node),
       onEvidence: (node, contradiction) => this.#onEvidence(node, contradiction),
       onStep: (node, instance, state, event, effects) =>
@@ -330,6 +333,7 @@ export class World {
 
   /** Requests in the name of somebody who is not there are answered to nobody. */
   #send(from: NodeId, to: NodeId, frame: Uint8Array): void {
+    this.onSend?.(to, frame);
     if (this.#byId.has(to)) this.network.send(from, to, frame);
   }
 

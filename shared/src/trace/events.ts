@@ -9,6 +9,7 @@ export type LossReason =
   | 'crashed'
   | 'stale-run'
   | 'no-instance'
+  | 'unauthorised'
   | 'invalid'
   | 'forged';
 

@@ -161,6 +161,7 @@ const schemas = {
       'crashed',
       'stale-run',
       'no-instance',
+      'unauthorised',
       'invalid',
       'forged',
     ]),

@@ -58,6 +58,7 @@ export class LabWorker {
   /** How this node lies, by run: the page tells it before the run begins. */
   readonly #lies = new Map<string, LiarSpec>();
   #administrators: readonly NodeId[] | null = [];
+  #membership: Extract<ToLab, { type: 'membership' }> | null = null;
   #answers: LabAnswer[] = [];
 
   constructor(ports: LabWorkerPorts) {
@@ -151,6 +152,7 @@ export class LabWorker {
         post({ type: 'notice', run, notice });
       },
       isAdministrator: (node) => this.#administrators?.includes(node) ?? true,
+      membershipOf: (run) => (this.#membership?.run === run ? this.#membership.membership : null),
       onFailure: (why, cause) => this.fail(new Error(`${why}: ${cause.message}`)),
       onViolation: (from, error) =>
         post({
@@ -225,6 +227,9 @@ export class LabWorker {
         return host.setPace(message.pace, message.paused);
       case 'administrators':
         this.#administrators = message.nodes;
+        return;
+      case 'membership':
+        this.#membership = message;
         return;
       case 'pauseAt': {
         const { run, until } = message;

@@ -3,6 +3,7 @@ import type { FaultEntry, LiarSpec } from '@quorate/shared/faults';
 import type {
   InputRecording,
   LabStep,
+  Membership,
   Priority,
   RequestAnswer,
   StepError,
@@ -51,6 +52,8 @@ export type ToLab =
   | { readonly type: 'pace'; readonly pace: number; readonly paused: boolean }
   /** These nodes may ask for other voters or another leader; null: all may. Nobody may before this has come. */
   | { readonly type: 'administrators'; readonly nodes: readonly NodeId[] | null }
+  /** Who takes part in a run, which may not have started yet. Replaces the membership of any earlier run. */
+  | { readonly type: 'membership'; readonly run: RunId; readonly membership: Membership }
   /** Pause by yourself at this milestone; null calls it off. */
   | { readonly type: 'pauseAt'; readonly run: RunId; readonly until: Until | null }
   | { readonly type: 'step'; readonly id: number; readonly run: RunId; readonly step: LabStep }

@@ -12,6 +12,8 @@ export const bestEffort: Protocol<BestEffortState, never, BestEffortMessage, Bes
   ...facts,
   instances: { server: { ...facts.instances.server, process: bestEffortServer } },
   parseMessage,
+  // Every participant sends and delivers broadcasts, with or without a vote.
+  senderOf: () => 'participant',
   forgery: { ...facts.forgery, ...forgery },
   describe,
   bears: {

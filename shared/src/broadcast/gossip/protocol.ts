@@ -14,6 +14,8 @@ export const gossip: Protocol<GossipState, never, GossipMessage, GossipOptions> 
   ...facts,
   instances: { server: { ...facts.instances.server, process: gossipServer } },
   parseMessage,
+  // Every participant delivers and relays broadcasts, with or without a vote.
+  senderOf: () => 'participant',
   forgery: { ...facts.forgery, ...forgery },
   describe,
   bears: {

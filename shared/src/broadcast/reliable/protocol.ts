@@ -30,6 +30,8 @@ export const reliable: Protocol<ReliableState, never, Message, ReliableOptions> 
     [detectorName]: detectorInstance<ReliableMessage, ReliableOptions>(({ detector }) => detector, 'all'),
   },
   parseMessage: (body, to) => (to === detectorName ? parseDetectorMessage(body) : parseMessage(body)),
+  // Every participant relays broadcasts and runs a failure detector, with or without a vote.
+  senderOf: () => 'participant',
   forgery: { ...facts.forgery, ...forgery },
   describe: (message) => (isDetectorMessage(message) ? describeDetectorMessage(message) : describe(message)),
   bears: {

@@ -5,6 +5,7 @@ import {
   type NodeId,
   NodeNameSchema,
   nodeIdLengthMax,
+  type Senders,
 } from '../../core/index.js';
 import { isOwnCommand } from '../../store/index.js';
 import { type ConfigurationId, votersMax } from './configuration-id.js';
@@ -68,6 +69,14 @@ export type ClusterServers = {
 
 /** What clients and servers say to each other, whatever the servers agree by. */
 export type ClientMessage = ClientRequests | ControlRequest | ClientResponses | ClusterServers;
+
+/** Who may send them if the voters never change. `mayAsk` also checks in whose name a request is made. */
+export const clientSenders: Senders<ClientMessage> = {
+  clientRequests: 'participant',
+  clientResponses: 'server',
+  controlRequest: 'nobody',
+  clusterServers: 'nobody',
+};
 
 /** Requests or answers in one message. */
 export const requestsPerMessageMax = 512;

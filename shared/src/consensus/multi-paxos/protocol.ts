@@ -1,5 +1,5 @@
-import type { Protocol } from '../../core/index.js';
-import { type ClientState, leaderClient } from '../client/index.js';
+import type { Protocol, Senders } from '../../core/index.js';
+import { type ClientState, clientSenders, leaderClient } from '../client/index.js';
 import { holdsLease, leaseBound, readByLease } from '../log/index.js';
 import { describe } from './describe.js';
 import { facts } from './facts.js';
@@ -10,6 +10,20 @@ import { multiPaxosServer } from './multi-paxos.js';
 import { drawOptions, type MultiPaxosOptions } from './options.js';
 import { isSlotKey, type MultiPaxosState } from './state.js';
 
+const senders: Senders<MultiPaxosMessage> = {
+  ...clientSenders,
+  prepare: 'server',
+  promise: 'server',
+  refused: 'server',
+  accept: 'server',
+  accepted: 'server',
+  heartbeat: 'server',
+  heard: 'server',
+  fetch: 'server',
+  learn: 'server',
+  snapshot: 'server',
+};
+
 /** Multi-Paxos, as host and simulator know it. */
 export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessage, MultiPaxosOptions> = {
   ...facts,
@@ -18,6 +32,7 @@ export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessag
     client: { ...facts.instances.client, process: leaderClient },
   },
   parseMessage,
+  senderOf: ({ type }) => senders[type],
   forgery: { ...facts.forgery, ...forgery },
   describe,
   entryIn: (write) => {

@@ -1,4 +1,4 @@
-import type { Protocol } from '../../core/index.js';
+import type { Protocol, Senders } from '../../core/index.js';
 import { describe } from './describe.js';
 import { facts } from './facts.js';
 import { forgery } from './forge.js';
@@ -8,11 +8,23 @@ import { drawOptions, type PaxosOptions } from './options.js';
 import { paxosServer } from './paxos.js';
 import type { PaxosState } from './state.js';
 
+const senders: Senders<PaxosMessage> = {
+  ask: 'participant',
+  propose: 'participant',
+  prepare: 'server',
+  promise: 'server',
+  accept: 'server',
+  accepted: 'server',
+  refused: 'server',
+  chosen: 'server',
+};
+
 /** Single-decree Paxos, as host and simulator know it. */
 export const paxos: Protocol<PaxosState, never, PaxosMessage, PaxosOptions> = {
   ...facts,
   instances: { server: { ...facts.instances.server, process: paxosServer } },
   parseMessage,
+  senderOf: ({ type }) => senders[type],
   forgery: { ...facts.forgery, ...forgery },
   describe,
   bears: {

@@ -1,4 +1,4 @@
-import type { Protocol } from '../../core/index.js';
+import type { Protocol, Senders } from '../../core/index.js';
 import { pbftClient } from './client.js';
 import type { ClientState } from './client-state.js';
 import { describe } from './describe.js';
@@ -13,6 +13,23 @@ import { pbftReplica } from './replica.js';
 import { parseMessage } from './schemas.js';
 import type { PbftState } from './state.js';
 
+const senders: Senders<PbftMessage> = {
+  request: 'participant',
+  read: 'participant',
+  prePrepare: 'server',
+  prepare: 'server',
+  commit: 'server',
+  reply: 'server',
+  readReply: 'server',
+  checkpoint: 'server',
+  viewChange: 'server',
+  newView: 'server',
+  batch: 'server',
+  status: 'server',
+  fetch: 'server',
+  state: 'server',
+};
+
 /** PBFT, as host and simulator know it. */
 export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = {
   ...facts,
@@ -22,6 +39,7 @@ export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = 
   },
   forgery,
   parseMessage,
+  senderOf: ({ type }) => senders[type],
   signed: { ...facts.signed, partsOf: signedParts, partsMax: signaturesMax, provesSnapshots: true },
   describe,
   proposalsIn,

@@ -1,5 +1,5 @@
-import type { Protocol } from '../../core/index.js';
-import { type ClientState, leaderClient } from '../client/index.js';
+import type { Protocol, Senders } from '../../core/index.js';
+import { type ClientState, clientSenders, leaderClient } from '../client/index.js';
 import { holdsLease, leaseBound, readByLease } from '../log/index.js';
 import { describe } from './describe.js';
 import { drawOptions } from './draw-options.js';
@@ -13,6 +13,22 @@ import { raftServer } from './raft.js';
 import { salvage } from './salvage.js';
 import type { RaftState } from './state.js';
 
+/** A server need not be in the receiver's configuration: a lagging node has to follow a leader that joined later (section 6). */
+const senders: Senders<RaftMessage> = {
+  ...clientSenders,
+  controlRequest: 'participant',
+  clusterServers: 'server',
+  requestPreVote: 'server',
+  requestPreVoteResponse: 'server',
+  requestVote: 'server',
+  requestVoteResponse: 'server',
+  timeoutNow: 'server',
+  appendEntries: 'server',
+  appendEntriesResponse: 'server',
+  installSnapshot: 'server',
+  installSnapshotResponse: 'server',
+};
+
 /** Raft, as host and simulator know it. */
 export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = {
   ...facts,
@@ -21,6 +37,7 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
     client: { ...facts.instances.client, process: leaderClient },
   },
   parseMessage,
+  senderOf: ({ type }) => senders[type],
   forgery: { ...facts.forgery, ...forgery },
   describe,
   entryIn: (write) => {

@@ -1,5 +1,5 @@
-import type { Protocol } from '../../core/index.js';
-import { type ClientState, leaderClient } from '../client/index.js';
+import type { Protocol, Senders } from '../../core/index.js';
+import { type ClientState, clientSenders, leaderClient } from '../client/index.js';
 import { describe } from './describe.js';
 import { drawOptions } from './draw-options.js';
 import { facts } from './facts.js';
@@ -11,6 +11,30 @@ import type { ZabOptions } from './options.js';
 import type { ZabState } from './state.js';
 import { zabServer } from './zab.js';
 
+const senders: Senders<ZabMessage> = {
+  ...clientSenders,
+  notification: 'server',
+  followerInfo: 'server',
+  leaderInfo: 'server',
+  ackEpoch: 'server',
+  synchronize: 'server',
+  snap: 'server',
+  propose: 'server',
+  newLeader: 'server',
+  ack: 'server',
+  commit: 'server',
+  ping: 'server',
+};
+
+/** With local reads every participant is an observer. It finds and follows the leader, but never counts towards a quorum. */
+const sendersWithObservers: Senders<ZabMessage> = {
+  ...senders,
+  notification: 'participant',
+  followerInfo: 'participant',
+  ackEpoch: 'participant',
+  ack: 'participant',
+};
+
 /** ZAB, as host and simulator know it. */
 export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
   ...facts,
@@ -19,6 +43,7 @@ export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
     client: { ...facts.instances.client, process: leaderClient },
   },
   parseMessage,
+  senderOf: ({ type }, { localReads }) => (localReads ? sendersWithObservers : senders)[type],
   forgery: { ...facts.forgery, ...forgery },
   describe,
   entryIn: (write) => {

@@ -102,8 +102,8 @@ export class Testimony {
 
   /** Takes a frame of so many bytes; one that finds no room is lost. */
   receive(from: NodeId, frame: EvidenceFrame, bytes: number): void {
-    const { links, spec, transitMs } = this.#context;
-    if (this.#evidence === null || !spec.voters.includes(from)) return;
+    const { links, transitMs } = this.#context;
+    if (this.#evidence === null) return;
     const { delayMs } = links.delay(from);
     this.#inbox.add(from, frame, bytes, delayMs + transitMs(slowMotionBulkTransitMs));
   }

@@ -7,6 +7,7 @@ import { inboxBytesMax, inboxMessagesMax, slowMotionTransitMs } from '../limits.
 import type { FaultyLinks, Touch } from '../links/faulty-links.js';
 import type { RunSpec } from '../run-spec.js';
 import type { ArrivedSnapshot } from '../snapshots/snapshot-exchange.js';
+import type { Authorisation } from './authorisation.js';
 import { type FramedItem, Inbox, type InboxImage } from './inbox.js';
 import { messageId } from './message-id.js';
 import type { Signing } from './signing.js';
@@ -22,6 +23,7 @@ export type ArrivalsImage = readonly (readonly [name: InstanceName, inbox: Inbox
 export type ArrivalsContext = {
   readonly host: HostContext;
   readonly spec: RunSpec;
+  readonly authorisation: Authorisation;
   readonly links: FaultyLinks;
   readonly signing: Signing;
   readonly trace: (name: InstanceName, body: TraceBody) => void;
@@ -90,7 +92,7 @@ export class Arrivals {
 
   /** Takes a message, and what it was decoded from. Throws what the protocol's `parseMessage` throws. */
   take(from: NodeId, frame: MessageFrame, bytes: Uint8Array): void {
-    const { host, spec, links, signing, trace, touched, lost, transitMs } = this.#context;
+    const { host, spec, authorisation, links, signing, trace, touched, lost, transitMs } = this.#context;
     const { self, clock, recorder, tracing } = host;
     const id = messageId(from, frame);
     let message: unknown;
@@ -100,6 +102,7 @@ export class Arrivals {
       lost(frame.to, id, from, self, 'invalid');
       throw error;
     }
+    if (!authorisation.permitsMessage(from, message)) return lost(frame.to, id, from, self, 'unauthorised');
     recorder.merge(frame.clock);
     const delay = links.delay(from);
     touched(frame.to, id, delay.touched);
@@ -150,12 +153,11 @@ export class Arrivals {
   }
 
   #deliver(name: InstanceName, from: NodeId, arrived: Arrived): void {
-    const { host, spec, lost, deliver } = this.#context;
+    const { host, authorisation, lost, deliver } = this.#context;
     if (this.#isCutOff(name, from, arrived)) return;
-    const asker = spec.protocol.voters.changeAskedBy?.(arrived.message) ?? null;
-    if (asker === null || host.isAdministrator(asker)) return deliver(name, from, arrived);
-    // A tab that has just become co-host asks again, and by then this node has heard of it.
-    if (arrived.id !== null) lost(name, arrived.id, from, host.self, 'invalid');
+    // The sender may have lost its permission while the message waited, for example during a pause.
+    if (authorisation.permitsMessage(from, arrived.message)) return deliver(name, from, arrived);
+    if (arrived.id !== null) lost(name, arrived.id, from, host.self, 'unauthorised');
   }
 
   /** It waits no more. Answers whether a cut keeps it from its receiver. */

@@ -260,15 +260,12 @@ export class SnapshotExchange {
   }
 
   #receiveChunk(from: NodeId, frame: ChunkFrame): void {
-    const { host, spec, trace, onArrive } = this.#context;
+    const { host, trace, onArrive } = this.#context;
     const instance = this.#context.instance(frame.to);
     if (instance?.running !== true) return;
     const receiver = this.#receiver(frame.to);
-    // Only the server has a store. Who has no vote has nothing that a voter lacks, where voters stay the same.
-    const { protocol, voters } = spec;
-    if (frame.to !== serverInstance || !(protocol.voters.canChange || voters.includes(from))) {
-      return this.#transmit(from, receiver.refuse(frame));
-    }
+    // Only the server has a store.
+    if (frame.to !== serverInstance) return this.#transmit(from, receiver.refuse(frame));
     const { ack, whole } = receiver.take(from, frame, host.clock.nowMs());
     this.#transmit(from, ack);
     this.#forgetLater();

@@ -224,7 +224,7 @@ export class SnapshotReceiver {
 
   /**
    * Whether `from` may begin one beside those of others; an older one of its own gives way to it. Where there is no room, one that is
-   * cut off makes it, or one of a node without a vote for a voter: any tab could keep the leader's out otherwise.
+   * cut off makes it, or one of a node without a vote for a voter: former voters could keep the leader's out otherwise.
    */
   #makeRoom(from: NodeId): boolean {
     const others = [...this.#from].filter(

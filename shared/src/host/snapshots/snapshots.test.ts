@@ -366,7 +366,7 @@ describe('snapshots that are begun and never finished', () => {
     );
   const others = Array.from({ length: snapshotRoomsMin + 1 }, (_, i) => `n${i + 2}`);
   /** The answers that node 1 gives: to whom, and whether it takes the snapshot. */
-  const labOfAnswers = (protocol = toyProtocol) => {
+  const labOfAnswers = (protocol = toyProtocol, servers = ['n1', ...others]) => {
     const answers: (readonly [to: string, ok: boolean])[] = [];
     const received: number[] = [];
     const passes = (_from: string, to: string, bytes: Uint8Array): boolean => {
@@ -376,7 +376,8 @@ describe('snapshots that are begun and never finished', () => {
       received.push(frame.received);
       return true;
     };
-    const lab = new Lab({ nodes: snapshotRoomsMin + 2, passes });
+    const membershipOf = () => ({ servers, isGroup: false, removed: [] });
+    const lab = new Lab({ nodes: snapshotRoomsMin + 2, passes, host: { membershipOf } });
     for (const node of lab.nodes) {
       node.boot();
       lab.startRun(node, { protocol });
@@ -410,11 +411,9 @@ describe('snapshots that are begun and never finished', () => {
   });
 
   it('give way to a voter’s where their senders have no vote, and never the other way round', () => {
-    const { lab, answers } = labOfAnswers({
-      ...toyProtocol,
-      voters: { ...toyProtocol.voters, canChange: true },
-    });
     const strangers = ['s1', 's2', 's3', 's4'];
+    const protocol = { ...toyProtocol, voters: { ...toyProtocol.voters, canChange: true } };
+    const { lab, answers } = labOfAnswers(protocol, ['n1', ...others, ...strangers]);
     for (const from of strangers) begin(lab, from);
     for (const from of others) begin(lab, from);
     begin(lab, 's1', { transfer: 2 });
@@ -457,7 +456,6 @@ describe('snapshots that are begun and never finished', () => {
 
   it.each([
     ['a client, which has no store', 'n2', { to: 'client' }],
-    ['a node from one without a vote, where voters stay the same', 'stranger', {}],
     ['a node in smaller chunks than they are cut into', 'n2', { data: Uint8Array.of(1) }],
   ])('are refused: one to %s', (_what, from, fields) => {
     const { lab, answers } = labOfAnswers();

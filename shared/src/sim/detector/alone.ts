@@ -24,6 +24,7 @@ const alone: Protocol<DetectorState, object, DetectorMessage, DetectorOptions> =
   },
   parseOptions: parseDetectorOptions,
   parseMessage: parseDetectorMessage,
+  senderOf: () => 'participant',
   describe: describeDetectorMessage,
   bears: {
     drawOptions: drawDetectorOptions,

@@ -133,6 +133,7 @@ export class LabNode {
       onIndicate: (_run, _instance, output) => this.indications.push(output),
       onNotify: (_run, notice) => this.notices.push(notice),
       onStep: (_run, instance, _state, event, effects) => this.steps.push({ instance, event, effects }),
+      membershipOf: () => ({ servers: nodes.map(({ id }) => id), isGroup: false, removed: [] }),
       ...options.host,
     };
   }

@@ -198,6 +198,7 @@ export const toyProtocol: Protocol<ToyState, ToyState, ToyMessage, ToyOptions> =
   },
   parseOptions: (given) => given as ToyOptions,
   parseMessage,
+  senderOf: () => 'participant',
   signed: { partsOf: signedParts },
   describe: (message) => ({
     kind: message.type,

@@ -1,0 +1,17 @@
+import { encodeFrame } from '@quorate/shared/wire';
+import type { VirtualTab } from '../virtual-tab.js';
+
+let messages = 1_000_000;
+
+/** Sends a protocol message over the tab's own authenticated link, as a modified page could. The frame claims to come from a server. */
+export function sendMessage(
+  from: VirtualTab,
+  to: VirtualTab,
+  run: string,
+  body: unknown,
+  instance = 'server',
+): void {
+  messages += 1;
+  const header = { run, from: 'server', to: instance, message: messages, life: 1, clock: 0 };
+  from.mesh.send(to.id, 'protocol', encodeFrame({ kind: 'message', ...header, body }));
+}

@@ -1,0 +1,53 @@
+import type { NodeId, Sender } from '../../core/index.js';
+import type { Frame } from '../../wire/index.js';
+import type { HostContext } from '../context.js';
+import type { RunSpec } from '../run-spec.js';
+
+/** Who may send each kind of frame. The protocol narrows this down for each message, and for a snapshot's announcement. */
+const frameSenders: { readonly [Kind in Frame['kind']]: Sender } = {
+  message: 'participant',
+  snapshotChunk: 'server',
+  // An observer receives snapshots, too.
+  snapshotAck: 'participant',
+  statementsWanted: 'server',
+  statements: 'server',
+};
+
+/**
+ * Decides which nodes may send what to one run. Every decision rests on the node id that the link has authenticated and on the run's
+ * membership, never on what a frame says about its sender.
+ */
+export class Authorisation {
+  readonly #spec: RunSpec;
+  readonly #host: Pick<HostContext, 'membershipOf' | 'isAdministrator'>;
+
+  constructor(spec: RunSpec, host: Pick<HostContext, 'membershipOf' | 'isAdministrator'>) {
+    this.#spec = spec;
+    this.#host = host;
+  }
+
+  permitsFrame(from: NodeId, { kind }: Frame): boolean {
+    return this.#is(from, frameSenders[kind]);
+  }
+
+  permitsMessage(from: NodeId, message: unknown): boolean {
+    const { protocol, options } = this.#spec;
+    if (!this.#is(from, protocol.senderOf(message, options))) return false;
+    // A new co-host's request may arrive before the news of the appointment. Its client retries.
+    const asker = protocol.voters.changeAskedBy?.(message) ?? null;
+    return asker === null || this.#host.isAdministrator(asker);
+  }
+
+  /** Whether the node has been removed from the room. */
+  isRemoved(node: NodeId): boolean {
+    return this.#host.membershipOf(this.#spec.run)?.removed.includes(node) ?? false;
+  }
+
+  #is(node: NodeId, sender: Sender): boolean {
+    if (sender === 'nobody' || this.isRemoved(node)) return false;
+    const { run, protocol, voters } = this.#spec;
+    const { servers = voters, isGroup = false } = this.#host.membershipOf(run) ?? {};
+    if (sender === 'participant') return !isGroup || servers.includes(node);
+    return servers.includes(node) && (protocol.voters.canChange || voters.includes(node));
+  }
+}

@@ -1,0 +1,85 @@
+import { type AnyProtocol, type NodeId, nextChance, nextInt, pick, type RandomState } from '../core/index.js';
+import { statementBytes } from '../evidence/index.js';
+import { isRefusal, mutateValue } from '../fuzz/index.js';
+import { decodeFrame, decodeValue, encodeFrame, encodeValue, type Frame } from '../wire/index.js';
+import { oracle } from './oracle.js';
+import { simulatedRun, type World } from './world.js';
+
+/** Number of recent frames kept of each message type, so that heartbeats do not crowd out the rare types. */
+const framesPerTypeMax = 4;
+
+type Captured = { readonly to: NodeId; readonly frame: Frame };
+
+/**
+ * A node without a vote that poses as a server. It captures what the real nodes send, and sends well-formed variants under its own identity.
+ * It does not consult `Protocol.senderOf`, so it also finds a declaration that permits too much.
+ */
+export class Impostor {
+  readonly #world: World;
+  readonly #protocol: AnyProtocol;
+  readonly #self: NodeId;
+  readonly #random: RandomState;
+  readonly #captured = new Map<string, readonly Captured[]>();
+
+  constructor(world: World, protocol: AnyProtocol, self: NodeId, random: RandomState) {
+    this.#world = world;
+    this.#protocol = protocol;
+    this.#self = self;
+    this.#random = random;
+    world.onSend = (to, frame) => this.#capture(to, decodeFrame(frame));
+  }
+
+  /** Sends one forged frame, either to the receiver of the original or to every node. */
+  attack(): void {
+    if (this.#captured.size === 0) return;
+    const { to, frame } = pick(this.#random, pick(this.#random, [...this.#captured.values()]));
+    const forged = encodeFrame(
+      frame.kind === 'message' ? { ...frame, body: this.#forge(frame.body, frame.to) } : frame,
+    );
+    const isForAll = nextChance(this.#random, 0.5);
+    for (const node of this.#world.nodes) if (isForAll || node.id === to) node.receive(this.#self, forged);
+  }
+
+  #capture(to: NodeId, frame: Frame): void {
+    const type = frame.kind === 'message' ? this.#protocol.describe(frame.body).kind : frame.kind;
+    this.#captured.set(type, [...(this.#captured.get(type) ?? []), { to, frame }].slice(-framesPerTypeMax));
+  }
+
+  /** Returns a variant of the message, or the message itself if the variant is malformed. */
+  #forge(message: unknown, instance: string): unknown {
+    const variant = nextChance(this.#random, 0.7)
+      ? this.#advance(message, nextInt(this.#random, 0, 3))
+      : mutateValue(this.#random, message, message);
+    try {
+      return signedBy(this.#self, this.#protocol, this.#protocol.parseMessage(variant, instance));
+    } catch (error) {
+      if (isRefusal(error)) return message;
+      throw error;
+    }
+  }
+
+  /** Returns a copy that looks newer: some of its numbers are higher by `step`, and some of its signers are this node. */
+  #advance(value: unknown, step: number): unknown {
+    if (typeof value === 'number') return nextChance(this.#random, 0.6) ? value + step : value;
+    if (Array.isArray(value)) return value.map((item) => this.#advance(item, step));
+    if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
+    return Object.fromEntries(
+      Object.entries(value).map(([name, field]) => [
+        name,
+        name === 'signer' && nextChance(this.#random, 0.5) ? this.#self : this.#advance(field, step),
+      ]),
+    );
+  }
+}
+
+/** Returns a copy of the message with a valid signature on every statement that names `signer`. */
+export function signedBy(signer: NodeId, protocol: AnyProtocol, message: unknown): unknown {
+  const copy = decodeValue(encodeValue(message));
+  for (const part of (protocol.signed?.partsOf(copy) ?? []).toReversed()) {
+    if (part.signer !== signer) continue;
+    oracle(signer).sign(statementBytes('', simulatedRun, part), (signature) => {
+      Object.assign(part, { signature });
+    });
+  }
+  return copy;
+}
