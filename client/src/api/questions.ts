@@ -34,6 +34,8 @@ export type QuestionInfo = Required<QuestionInput> & {
   readonly phase: 'open' | 'talk' | 'closed' | 'told';
   /** This tab's answer, as a place among the choices; null: none. */
   readonly own: number | null;
+  /** This tab's latest choice while the asking tab has not acknowledged it; otherwise null. */
+  readonly pending: number | null;
   /** People that are here and were asked, and how many of them have answered. */
   readonly asked: number;
   readonly answered: number;
@@ -47,7 +49,10 @@ export type QuestionInfo = Required<QuestionInput> & {
 export interface QuestionsApi {
   /** Puts a question on every screen, in the place of the last one. The run that this tab looks at stands still. Host and co-hosts. */
   ask(question: QuestionInput): Promise<void>;
-  /** Answers the question that stands, by a place among its choices. Until it closes, the last answer counts. */
+  /**
+   * Answers the current question with the index of a choice. The last answer before it closes counts. The answer is retried
+   * until it arrives. Resolves when it is acknowledged or replaced; rejects with `no-question` if the question closes first.
+   */
   answer(choice: number): Promise<void>;
   /** The first answers are in: people are to talk, and may change theirs. */
   talk(): Promise<void>;

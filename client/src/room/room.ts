@@ -436,6 +436,7 @@ export class Room {
         this.#hearTabs(message.tabs, from);
         if (message.document !== null) this.#document.offer(from, message.document);
         this.#trace.greet(from);
+        this.answers.sendPending();
         break;
       case 'overlay':
       case 'told':
@@ -534,6 +535,7 @@ export class Room {
     this.#trace.summaries.followRuns(document.runs);
     this.#trace.follow();
     this.lies.follow(document);
+    this.answers.sendPending();
     this.#lab.follow(version);
     const isGone = this.#isRemoved(this.self);
     if (this.#isOver || !(isGone || document.ended)) return;
@@ -566,6 +568,7 @@ export class Room {
     // In a large room one may have been lost, and a quiet cluster has nothing new to tell.
     if (this.run !== null) this.#trace.repeatSummary();
     this.lies.tellReturned();
+    this.answers.sendPending();
   }
 
   #save(done: Done = reported): void {

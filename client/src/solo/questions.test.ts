@@ -135,3 +135,61 @@ test('a question about a run is over with that run, and nobody is held back in t
   lesson.until(() => ada.quorate.status().running);
   await lesson.answer(ada.quorate.crash());
 });
+
+/** Opens a poll, then closes the asking tab. Returns once the student has noticed. */
+async function pollWithoutHost() {
+  const lesson = virtualClass(3, 8);
+  const { host } = lesson;
+  const ada = lesson.tab(1);
+  await lesson.answer(host.quorate.questions.ask(lunch));
+  lesson.until(() => ada.quorate.room().question !== null);
+  lesson.advance(1_000);
+  host.close();
+  lesson.until(() => !ada.room.links.isHere(host.id), 60_000);
+  return { lesson, host, ada };
+}
+
+test('retries an answer until the asking tab is back, and counts the latest choice', async () => {
+  const { lesson, host, ada } = await pollWithoutHost();
+  const calls = Promise.all([0, 1].map((choice) => codeOf(ada.quorate.questions.answer(choice))));
+  lesson.advance(20_000);
+  expect(asked(ada)).toMatchObject({ own: null, pending: 1 });
+  host.open();
+  expect(await lesson.answer(calls)).toEqual([null, null]);
+  expect(asked(ada)).toMatchObject({ own: 1, pending: null });
+  expect(asked(host).counts?.last).toEqual([0, 1]);
+});
+
+test('sends a pending answer after the student reloads', async () => {
+  const { lesson, host, ada } = await pollWithoutHost();
+  void codeOf(ada.quorate.questions.answer(1));
+  lesson.advance(1_000);
+  ada.close();
+  ada.open();
+  host.open();
+  lesson.until(() => ada.room.info().question?.own === 1);
+  expect(asked(host).counts?.last).toEqual([0, 1]);
+});
+
+test('sends a choice that was changed while the first was in flight', async () => {
+  const lesson = virtualClass(3, 8);
+  const ada = lesson.tab(1);
+  await lesson.answer(lesson.host.quorate.questions.ask(lunch));
+  lesson.until(() => ada.quorate.room().question !== null);
+  await lesson.answer(Promise.all([0, 1].map((choice) => ada.quorate.questions.answer(choice))));
+  expect(asked(lesson.host).counts?.last).toEqual([0, 1]);
+});
+
+test('rejects a pending answer when the question is withdrawn', async () => {
+  const lesson = virtualClass(3, 8);
+  const { host } = lesson;
+  const [ada, jun] = [lesson.tab(1), lesson.tab(2)];
+  await lesson.answer(host.quorate.members.appoint(jun.id));
+  await lesson.answer(host.quorate.questions.ask(lunch));
+  lesson.until(() => [ada, jun].every(({ quorate }) => quorate.room().question !== null));
+  host.close();
+  const call = codeOf(ada.quorate.questions.answer(0));
+  lesson.advance(20_000);
+  await lesson.answer(jun.quorate.questions.withdraw());
+  expect(await lesson.answer(call)).toBe('no-question');
+});

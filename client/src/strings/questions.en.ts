@@ -161,6 +161,8 @@ export const questionsEn = {
   lacks: (word: string) => `lacks “${word}”`,
   crashed: 'crashed',
   you: (name: string) => `${name} (you)`,
+  stillSending:
+    'Your answer has not arrived yet. Keep this tab open; it will be sent when the connection is back.',
   canChange: 'You can change it until the question closes. No points: say what you think.',
   talkNow: 'Convince your neighbour. You can still change your answer.',
   talk: 'Let them talk',

@@ -142,6 +142,7 @@ export const questionsKo: typeof questionsEn = {
   lacks: (word) => `“${word}” 없음`,
   crashed: '꺼짐',
   you: (name) => `${name} (나)`,
+  stillSending: '답이 아직 전달되지 않았습니다. 탭을 열어 두면 연결이 복구되는 대로 자동으로 전송됩니다.',
   canChange: '질문이 닫힐 때까지 바꿀 수 있습니다. 점수는 없으니 생각대로 고르세요.',
   talkNow: '옆 사람을 설득해 보세요. 답은 아직 바꿀 수 있습니다.',
   talk: '서로 이야기하기',

@@ -24,6 +24,10 @@ export type AnswersContext = {
 export class Answers {
   readonly #context: AnswersContext;
   #kept: KeptAnswers;
+  /** Settles the latest call of `answer`. */
+  #onSettled: Done | null = null;
+  /** One answer is in flight at a time, so that an older choice cannot overwrite a newer one. */
+  #isSending = false;
 
   constructor(context: AnswersContext) {
     this.#context = context;
@@ -49,23 +53,58 @@ export class Answers {
     return { first, last: question.choices.map((_, i) => of.filter(({ choice }) => choice === i).length) };
   }
 
-  /** Answers the question; until it closes, again. */
+  /**
+   * Answers the question. The answer is stored and retried until the asking tab acknowledges it, also across a reload.
+   * `done` receives null once it is acknowledged or replaced by a newer choice, and `no-question` if the poll closes first.
+   */
   answer(choice: number, done: Done): void {
-    const { self, question: asked, send, onAnswered } = this.#context;
-    const question = asked();
+    const question = this.#context.question();
     const refusal = refusalOf(question, question?.serial ?? 0, choice);
-    if (refusal !== null || question === null) return done(refusal);
-    const { serial, by } = question;
-    const keep: Done = (error) => {
-      if (error !== null) return done(error);
-      // Another one may have been asked meanwhile.
-      if (asked()?.serial !== serial) return done(null);
-      this.#put(self, choice);
-      onAnswered(serial);
-      done(null);
-    };
-    if (by === self) keep(null);
-    else send(by, { serial, choice }, keep);
+    if (refusal !== null) return done(refusal);
+    this.#settle(null);
+    this.#onSettled = done;
+    this.#save({ ...(this.#known() ?? this.#none()), pending: choice }, reportSaveError);
+    this.sendPending();
+  }
+
+  /** Sends the unacknowledged answer, if any. Call it periodically, and when a link comes up or the question changes. */
+  sendPending(): void {
+    const { self, send } = this.#context;
+    const { question: serial, pending: choice } = this.#kept;
+    if (choice === null) return;
+    const question = this.#context.question();
+    const isOpen = question?.serial === serial && takesAnswers(question);
+    // An acknowledgement that was sent just before the poll closed may still arrive.
+    if (this.#isSending) return;
+    if (!isOpen) return this.#finish(closedError());
+    if (question.by === self) return this.#acknowledged({ serial, choice });
+    this.#isSending = true;
+    send(question.by, { serial, choice }, (error) => {
+      this.#isSending = false;
+      if (error === null) this.#acknowledged({ serial, choice });
+      else if (error.code === 'no-question' && this.#kept.question === serial) this.#finish(closedError());
+      // Any other failure is temporary: the next call retries.
+    });
+  }
+
+  #acknowledged({ serial, choice }: Answer): void {
+    if (this.#known()?.question === serial) {
+      this.#put(this.#context.self, choice);
+      this.#context.onAnswered(serial);
+    }
+    if (this.#kept.question === serial && this.#kept.pending === choice) this.#finish(null);
+    else this.sendPending();
+  }
+
+  #finish(error: QuorateError | null): void {
+    this.#save({ ...this.#kept, pending: null }, reportSaveError);
+    this.#settle(error);
+  }
+
+  #settle(error: QuorateError | null): void {
+    const done = this.#onSettled;
+    this.#onSettled = null;
+    done?.(error);
   }
 
   /** Takes somebody's answer to what this tab has asked. */
@@ -96,6 +135,7 @@ export class Answers {
     return {
       ...rest,
       own: this.own,
+      pending: this.#known()?.pending ?? null,
       asked: asked.length,
       answered: asked.filter(({ answered }) => answered === question.serial).length,
       counts: outcome ?? this.counts(),
@@ -109,9 +149,7 @@ export class Answers {
     const before = kept.of.find((answer) => answer.node === node);
     if (before?.choice === choice || (before === undefined && kept.of.length >= tabsMax)) return;
     const of = [...kept.of.filter((answer) => answer.node !== node), { node, choice }];
-    this.#save({ ...kept, of }, (error) => {
-      if (error !== null) console.error('An answer could not be kept on disk:', error);
-    });
+    this.#save({ ...kept, of }, reportSaveError);
   }
 
   #save(kept: KeptAnswers, done: Done): void {
@@ -129,6 +167,14 @@ export class Answers {
   #none(): KeptAnswers {
     return { ...noAnswers, question: this.#context.question()?.serial ?? 0 };
   }
+}
+
+const reportSaveError: Done = (error) => {
+  if (error !== null) console.error('An answer could not be saved to disk:', error);
+};
+
+function closedError(): QuorateError {
+  return new QuorateError('no-question', 'The question closed before your answer was confirmed.');
 }
 
 function refusalOf(question: Question | null, serial: number, choice: number): QuorateError | null {

@@ -12,7 +12,9 @@ export const KeptAnswersSchema = v.object({
   ),
   /** How many had chosen each before they talked; null where they have not. */
   first: v.nullable(v.array(CounterSchema)),
+  /** This tab's choice until the asking tab acknowledges it; null if there is none. */
+  pending: v.optional(v.nullable(CounterSchema), null),
 });
 export type KeptAnswers = v.InferOutput<typeof KeptAnswersSchema>;
 
-export const noAnswers: KeptAnswers = { question: 0, of: [], first: null };
+export const noAnswers: KeptAnswers = { question: 0, of: [], first: null, pending: null };

@@ -106,7 +106,7 @@ export class Orders {
   /** Answers the question of another tab. */
   answer(to: NodeId, answer: Answer, done: Done): void {
     if (this.#context.links.isHere(to)) return this.#give(to, { type: 'answer', answer }, done);
-    done(new QuorateError('unreachable', 'Who has asked is not here. Try again in a moment.'));
+    done(new QuorateError('unreachable', 'The tab that asked the question is not connected.'));
   }
 
   /** Takes an order of a linked tab, or its answer to one of this tab's. */

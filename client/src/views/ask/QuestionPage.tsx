@@ -1,12 +1,15 @@
-import { useState } from 'preact/hooks';
 import type { QuestionInfo } from '../../api/types.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
+import { useLasting } from '../parts/useLasting.js';
 import { useScreen } from '../screen.js';
 import { QuestionPicture } from './QuestionPicture.js';
 import { QuestionWall } from './QuestionWall.js';
 import { type QuestionWords, reasonOf, wordsOfQuestion } from './question-words.js';
+
+/** An answer normally arrives at once; only a longer delay is worth a message. */
+const delayNoticeMs = 1_000;
 
 /** What everybody sees who is asked, in the place of all else. */
 export function QuestionPage() {
@@ -45,18 +48,10 @@ type Props = { readonly question: QuestionInfo; readonly words: QuestionWords };
 function Asked({ question, words }: Props) {
   const screen = useScreen();
   const text = runStrings.value.questions;
-  const [sent, setSent] = useState<number | null>(null);
-  const chosen = sent ?? question.own;
-  const answer = (choice: number): void => {
-    setSent(choice);
-    screen.act(async () => {
-      try {
-        await screen.app.quorate.questions.answer(choice);
-      } finally {
-        setSent(null);
-      }
-    });
-  };
+  const { pending } = question;
+  const chosen = pending ?? question.own;
+  const isDelayed = useLasting(pending !== null, delayNoticeMs);
+  const answer = (choice: number): void => screen.act(() => screen.app.quorate.questions.answer(choice));
   return (
     <main class="mine asked">
       <p class="question-before">
@@ -73,11 +68,16 @@ function Asked({ question, words }: Props) {
             <button type="button" aria-pressed={chosen === i} onClick={() => answer(i)}>
               <span class="letter">{letter}</span>
               <span>{node !== null && screen.tab(node)?.self === true ? text.you(choice) : choice}</span>
-              <span class="tick">{chosen === i ? (sent === null ? '✓' : '…') : ''}</span>
+              <span class="tick">{chosen === i ? (pending === null ? '✓' : '…') : ''}</span>
             </button>
           </li>
         ))}
       </ul>
+      {isDelayed && (
+        <p class="question-talk" role="status">
+          {text.stillSending}
+        </p>
+      )}
       {question.phase === 'talk' && <p class="question-talk">{text.talkNow}</p>}
       <p class="soft">{text.canChange}</p>
     </main>
