@@ -20,6 +20,7 @@ export const en = {
     watcher: 'Watching',
     host: 'host',
     close: 'Close',
+    dismiss: 'Dismiss',
     all: 'all',
     remove: 'End',
     onlyHost: (host: string) => `Only ${host}, the host, can do this.`,

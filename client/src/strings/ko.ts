@@ -19,6 +19,7 @@ export const ko: Strings = {
     watcher: '관람 화면',
     host: '호스트',
     close: '닫기',
+    dismiss: '확인',
     all: '전체',
     remove: '끝내기',
     onlyHost: (host) => `호스트인 ${host}만 할 수 있습니다.`,

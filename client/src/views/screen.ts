@@ -452,7 +452,8 @@ export class Screen {
   /** Runs an action; an error is shown, in the language of the screen. */
   act(action: () => Promise<unknown>): void {
     this.trouble.value = null;
-    action().catch((error: unknown) => {
+    // The async wrapper turns a synchronous throw into a rejection.
+    (async () => action())().catch((error: unknown) => {
       this.trouble.value = errorText(error);
     });
   }

@@ -94,11 +94,6 @@ function Shown({ lab, exercise }: Props) {
             ))}
             <Outcome {...{ lab, exercise, cast }} />
             <div class="exercise-record">{exercise.shows !== 'heard' && <Record />}</div>
-            {screen.trouble.value !== null && (
-              <p class="trouble" role="alert">
-                {screen.trouble.value}
-              </p>
-            )}
             <ol class="exercise-done" aria-label={text.done}>
               {exercise.done.map((move, i) => (
                 <li key={i}>

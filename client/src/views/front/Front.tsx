@@ -12,7 +12,6 @@ const keptEveryMs = 2000;
 /** The first page: open a room, join one, or come back under a name kept in this browser. */
 export function Front() {
   const text = strings.value.front;
-  const screen = useScreen();
   return (
     <main class="front">
       <h1>Quorate</h1>
@@ -30,11 +29,6 @@ export function Front() {
         </a>
       </p>
       <Kept />
-      {screen.trouble.value !== null && (
-        <p class="trouble" role="alert">
-          {screen.trouble.value}
-        </p>
-      )}
     </main>
   );
 }

@@ -25,11 +25,6 @@ export function Overview() {
       {screen.groups.map((group) => (
         <GroupCard key={group.run} group={group} />
       ))}
-      {screen.trouble.value !== null && (
-        <p class="trouble" role="alert">
-          {screen.trouble.value}
-        </p>
-      )}
     </main>
   );
 }

@@ -47,11 +47,6 @@ export function StartPanel() {
         {!screen.app.watching && <LeaveButton />}
       </div>
       <p class="why">{screen.isOn ? runningText(screen) : off}</p>
-      {screen.trouble.value !== null && (
-        <p class="trouble" role="alert">
-          {screen.trouble.value}
-        </p>
-      )}
     </section>
   );
 }

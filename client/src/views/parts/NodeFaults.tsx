@@ -63,7 +63,6 @@ export function NodeFaults(props: Props) {
       {isSettingClock && <ClockChoice node={member.id} off={hostOnly ?? gone} />}
       <Why reason={mayCrash ?? hostOnly ?? gone} />
       {mayLie && <LieControls key={member.id} member={member} isOwn={props.isOwn === true} />}
-      <Trouble />
     </div>
   );
 }
@@ -178,16 +177,6 @@ function FaultToggle(props: ToggleProps) {
 /** Why some of the buttons above are off. */
 function Why(props: { readonly reason: string | null }) {
   return props.reason === null ? null : <p class="why">{props.reason}</p>;
-}
-
-function Trouble() {
-  const trouble = useScreen().trouble.value;
-  if (trouble === null) return null;
-  return (
-    <p class="trouble" role="alert">
-      {trouble}
-    </p>
-  );
 }
 
 /** Why this tab may not crash that node, or null. */

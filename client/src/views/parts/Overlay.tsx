@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { strings } from '../../strings/index.js';
 import { loadRunScreens, RunScreen } from '../RunScreen.js';
 import { useScreen } from '../screen.js';
+import { ActionError } from './ActionError.js';
 import { Button } from './Button.js';
 import { HostKey } from './HostKey.js';
 import { spoken, useInvite } from './invite.js';
@@ -26,15 +27,22 @@ export function Overlay() {
     if (which === null) dialog.close();
     else if (!dialog.open) dialog.showModal();
   }, [which]);
+  // The error page already shows why joining failed.
+  const isErrorPage = screen.app.page.value === 'error';
   const close = (): void => {
     screen.overlay.value = null;
   };
   return (
-    <dialog ref={ref} class="overlay" onClose={close}>
-      {which === 'code' && <Code />}
-      {which !== null && which !== 'code' && <RunScreen view={which} />}
-      {own !== null && <Button onClick={close}>{strings.value.common.close}</Button>}
-    </dialog>
+    <>
+      <dialog ref={ref} class="overlay" onClose={close}>
+        {which === 'code' && <Code />}
+        {which !== null && which !== 'code' && <RunScreen view={which} />}
+        {own !== null && <Button onClick={close}>{strings.value.common.close}</Button>}
+        {/* A modal dialog covers the rest of the page and makes it inert. */}
+        {which !== null && <ActionError />}
+      </dialog>
+      {which === null && !isErrorPage && <ActionError />}
+    </>
   );
 }
 

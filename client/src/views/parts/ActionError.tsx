@@ -1,0 +1,21 @@
+import { strings } from '../../strings/index.js';
+import { useScreen } from '../screen.js';
+import { Button } from './Button.js';
+
+/** Shows why the last action failed, above whichever screen is open, until it is dismissed or another action starts. */
+export function ActionError() {
+  const screen = useScreen();
+  const message = screen.trouble.value;
+  if (message === null) return null;
+  const dismiss = (): void => {
+    screen.trouble.value = null;
+  };
+  return (
+    <div class="action-error">
+      <p role="alert">{message}</p>
+      <Button kind="quiet" onClick={dismiss}>
+        {strings.value.common.dismiss}
+      </Button>
+    </div>
+  );
+}
