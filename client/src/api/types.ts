@@ -73,6 +73,7 @@ export const errorCodes = [
   'unknown-room',
   'room-full',
   'bad-name',
+  'name-taken',
   'unreachable',
   'version-mismatch',
   'succeeded',
@@ -91,7 +92,10 @@ export type LinkPath = 'direct' | 'turn' | 'relayed';
 /** Presence of a tab, as this tab knows it. A closed tab has crashed; `left` is only who pressed Leave. */
 export type TabInfo = {
   readonly id: string;
+  /** Unique among the room's nodes: a second Ada is "Ada (2)". */
   readonly name: string;
+  /** The name without that suffix; present only if one was added. */
+  readonly chosenName?: string;
   readonly self: boolean;
   readonly host: boolean;
   readonly coHost: boolean;

@@ -54,6 +54,9 @@ export const NodeIdSchema = v.pipe(
 // Line breaks and direction overrides would let one name rewrite the list that it stands in.
 const invisible = /[\p{Cc}\p{Cs}\u2028\u2029\u202A-\u202E\u2066-\u2069]/u;
 
+// Characters that draw nothing on their own: spaces, zero-width characters, fillers, combining marks and blank glyphs.
+const leadingBlanks = /^(?:[\p{Z}\p{Cf}\p{M}\p{Default_Ignorable_Code_Point}]|\u2800|\uFFFC|\u{1D159})+/u;
+
 /** The name a person types: trimmed and in Unicode's composed form on the way out. */
 export const NameSchema = v.pipe(
   text(),
@@ -63,6 +66,8 @@ export const NameSchema = v.pipe(
   v.minLength(1, 'is empty: type 1 to 32 characters'),
   v.maxCodePoints(signalingLimits.nameCodePointsMax, 'is too long: take at most 32 characters'),
   v.check((name) => !invisible.test(name), 'has control characters: take letters, digits, signs and spaces'),
+  v.transform((name) => name.replace(leadingBlanks, '')),
+  v.minLength(1, 'has no visible characters: use letters, digits or symbols'),
 );
 
 /** A room's code, like `maple-otter-42`. */

@@ -53,6 +53,7 @@ import { HiddenWordSchema, WordsSchema } from '../document/words.js';
 import type { OrderAction } from '../news/order.js';
 import { resultOf } from '../orders/failures.js';
 import type { Room } from '../room.js';
+import { nameKey } from '../tabs/unique-names.js';
 import { nothingSeen } from '../trace/observed.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
 import { SafetyRuns } from '../trace/safety-runs.js';
@@ -117,8 +118,16 @@ export class Quorate implements QuorateApi {
       await this.#change({ kind: 'appoint', node: this.#access.tab(node) });
     },
     dismiss: async (node) => this.#change({ kind: 'dismiss', node: this.#access.tab(node) }),
-    rename: async (node, name) =>
-      this.#change({ kind: 'rename', node: this.#access.tab(node), name: checkName(name) }),
+    rename: async (node, given) => {
+      const name = checkName(given);
+      const { tabs } = this.#access.joined().info();
+      if (tabs.some((tab) => tab.id !== node && !tab.watching && nameKey(tab.name) === nameKey(name)))
+        throw new QuorateError(
+          'name-taken',
+          `Another node is already called ${name}. Choose a different name.`,
+        );
+      await this.#change({ kind: 'rename', node: this.#access.tab(node), name });
+    },
     remove: async (node) => this.#change({ kind: 'remove', node: this.#access.tab(node) }),
     readmit: async (node) => this.#change({ kind: 'readmit', node: this.#access.removed(node) }),
   };

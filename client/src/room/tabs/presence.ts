@@ -4,6 +4,7 @@ import type { LinkInfo, Scheduler } from '../../mesh/index.js';
 import { isRemoved, roleOf } from '../document/rights.js';
 import type { RoomVersion } from '../document/signed.js';
 import { Roster, type TabRecord } from './roster.js';
+import { uniqueNames } from './unique-names.js';
 
 /** Changes of one's own record within this time go out together. Real ms. */
 const recordEveryMs = 150;
@@ -50,26 +51,27 @@ export class Presence {
   /** All that the room tells of its tabs. */
   info(): Pick<RoomInfo, 'tabs' | 'removed' | 'replayed' | 'enlarged'> {
     const enlarged = this.#hosts().find((record) => record.enlarged !== null)?.enlarged ?? null;
-    return { tabs: this.#tabs(), removed: this.#removed(), replayed: this.#replayed(), enlarged };
+    const names = this.#displayNames();
+    return { tabs: this.#tabs(names), removed: this.#removed(names), replayed: this.#replayed(), enlarged };
   }
 
   /** All tabs but those that were removed from the room. */
-  #tabs(): TabInfo[] {
+  #tabs(names: ReadonlyMap<NodeId, string>): TabInfo[] {
     const { links, version } = this.#context;
     const linkOf = links();
     return this.roster
       .list()
       .filter((record) => !isRemoved(version(), record.id))
-      .map((record) => this.#tabInfo(record, linkOf.get(record.id)));
+      .map((record) => this.#tabInfo(record, names.get(record.id), linkOf.get(record.id)));
   }
 
   /** Nodes that were removed from the room, as far as this tab has heard of them. A page that watched would come back as another. */
-  #removed(): RoomInfo['removed'] {
+  #removed(names: ReadonlyMap<NodeId, string>): RoomInfo['removed'] {
     const { version } = this.#context;
     return this.roster
       .list()
       .filter(({ id, watching }) => !watching && isRemoved(version(), id))
-      .map((record) => ({ id: record.id, name: this.#nameOf(record) }));
+      .map((record) => ({ id: record.id, name: names.get(record.id) ?? record.name }));
   }
 
   /** The records that this tab passes on. Those of watching pages are passed on only while these are here. */
@@ -181,20 +183,33 @@ export class Presence {
     return this.roster.list().filter(({ id }) => isHere(id) && roleOf(version(), id) !== 'student');
   }
 
+  /** Returns each node's unique name. A closed tab keeps its name, because it may come back; a removed one does not. */
+  #displayNames(): ReadonlyMap<NodeId, string> {
+    const version = this.#context.version();
+    // The host goes first, because a tab reports its own join time and could claim to have been earlier.
+    const rank = (id: NodeId): number =>
+      roleOf(version, id) === 'host' ? 0 : isRemoved(version, id) ? 2 : 1;
+    const nodes = this.kept().sort((a, b) => rank(a.id) - rank(b.id));
+    return uniqueNames(nodes.map((record) => ({ id: record.id, name: this.#nameOf(record) })));
+  }
+
   /** Host and co-hosts may have given it another. */
   #nameOf({ id, name }: TabRecord): string {
     return this.#context.version()?.document.names.find(({ node }) => node === id)?.name ?? name;
   }
 
   /** A tab as the API tells of it: what it says of itself, and how this tab sees it. */
-  #tabInfo(record: TabRecord, link: LinkInfo | undefined): TabInfo {
+  #tabInfo(record: TabRecord, displayName: string | undefined, link: LinkInfo | undefined): TabInfo {
     const { self, version, isHere } = this.#context;
     const { id, watching, lab, hidden, browser, links, detours } = record;
     const role = roleOf(version(), id);
     const isSelf = id === self;
+    const chosenName = this.#nameOf(record);
+    const name = displayName ?? chosenName;
     return {
       id,
-      name: this.#nameOf(record),
+      name,
+      ...(name === chosenName ? {} : { chosenName }),
       self: isSelf,
       host: role === 'host',
       coHost: role === 'co-host',

@@ -12,7 +12,7 @@ export function backAsNew(tabs: readonly TabInfo[], voters: readonly string[]): 
   const back = new Map<string, TabInfo>();
   for (const gone of tabs) {
     if (gone.presence === 'here' || !voters.includes(gone.id)) continue;
-    const at = free.findIndex(({ name }) => name === gone.name);
+    const at = free.findIndex((tab) => (tab.chosenName ?? tab.name) === (gone.chosenName ?? gone.name));
     for (const tab of at < 0 ? [] : free.splice(at, 1)) back.set(gone.id, tab);
   }
   return back;

@@ -15,7 +15,7 @@ export function HostGone() {
   const isLong = useLasting(host !== undefined, backWithinMs);
   const text = runStrings.value.gone;
   const coHosts = tabs.filter((tab) => tab.coHost && tab.presence === 'here');
-  const wasHost = host !== undefined && self !== undefined && self.name === host.name;
+  const wasHost = host !== undefined && self?.chosenName === host.name;
   if (screen.isWall || host === undefined || !isLong || screen.mayDrive || (coHosts.length > 0 && !wasHost))
     return null;
   return (

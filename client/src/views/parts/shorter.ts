@@ -10,6 +10,13 @@ const titleMax = 3;
  * that are short stay as they are.
  */
 export function shortNames(names: readonly string[]): readonly string[] {
+  // The number that distinguishes two equal names must survive shortening.
+  const parts = names.map((name) => /^(.*?)( \(\d+\))?$/s.exec(name) ?? []);
+  const shortened = shorten(parts.map(([, base = '']) => base));
+  return parts.map(([, , suffix = ''], i) => `${shortened[i]}${suffix}`);
+}
+
+function shorten(names: readonly string[]): readonly string[] {
   return names.map((name) => {
     if (name.length <= wholeMax) return name;
     const mine = formsOf(name);
