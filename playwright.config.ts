@@ -10,7 +10,7 @@ if (executablePath) process.env['QUORATE_CHROMIUM'] = executablePath;
 const isRoot = process.getuid?.() === 0;
 
 /** Files whose tests have one page each and no race with real time: a slow machine makes them slower, and nothing else. */
-const onePage = /\/(?:alone|disk|hidden-words|same-class|screens|story|views)\.spec\.ts$/;
+const onePage = /\/(?:alone|disk|errors-and-reflow|hidden-words|same-class|screens|story|views)\.spec\.ts$/;
 const noTests = ['**/dist/**', '**/bench/**'];
 
 export default defineConfig({

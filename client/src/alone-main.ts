@@ -97,6 +97,11 @@ function notice(text = ''): HTMLElement {
   return said;
 }
 
+function showFailure(error: unknown): void {
+  console.error(error);
+  document.body.prepend(notice(error instanceof Error ? error.message : String(error)));
+}
+
 /** A run that can be read takes the place of the class. One that can't disturbs nothing: what is wrong stands above. */
 function openDropped(element: Element): void {
   const said = notice();
@@ -108,7 +113,7 @@ function openDropped(element: Element): void {
     element.before(said);
   };
   onDropped((file) => {
-    open(file).catch((error: unknown) => console.error(error));
+    open(file).catch(showFailure);
   });
 }
 
@@ -125,4 +130,4 @@ async function show(element: Element): Promise<void> {
   return isRecorded ? showRecorded(element) : playAlone(element);
 }
 
-show(place).catch((error: unknown) => console.error(error));
+show(place).catch(showFailure);

@@ -452,6 +452,11 @@ export class Screen {
   /** Runs an action; an error is shown, in the language of the screen. */
   act(action: () => Promise<unknown>): void {
     this.trouble.value = null;
+    this.actInBackground(action);
+  }
+
+  /** Like `act`, for work that the user did not start: it leaves an earlier error on the screen. */
+  actInBackground(action: () => Promise<unknown>): void {
     // The async wrapper turns a synchronous throw into a rejection.
     (async () => action())().catch((error: unknown) => {
       this.trouble.value = errorText(error);

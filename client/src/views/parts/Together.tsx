@@ -17,7 +17,7 @@ function queuesOf(screen: Screen): Queues {
   const made = { attendance: new Queue(quorate, '/here'), chalk: new Queue(quorate, '/chalk') };
   queues.set(screen, made);
   computed(() => status.value.pace).subscribe(() => {
-    for (const queue of Object.values(made)) screen.act(() => queue.changePace());
+    for (const queue of Object.values(made)) screen.actInBackground(() => queue.changePace());
   });
   return made;
 }
@@ -50,7 +50,7 @@ function useFollowed(queue: Queue): void {
   const isHeard = queue.places.value !== null;
   const follows = screen.view.value === 'stage' && screen.kind === 'log' && screen.sendOff() === null;
   useEffect(() => {
-    if (follows && !isHeard) screen.act(() => queue.follow());
+    if (follows && !isHeard) screen.actInBackground(() => queue.follow());
   }, [screen, queue, follows, isHeard]);
 }
 

@@ -1,0 +1,77 @@
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, type Page, test } from '@playwright/test';
+import { root } from './support/root.js';
+import { soloClass } from './support/solo.js';
+
+const open = soloClass();
+const offlineFile = pathToFileURL(path.join(root, 'client/dist/file/alone/index.html')).href;
+
+test('a failed action shows its reason on every screen and above a dialog', async ({ page }) => {
+  await open(page, 'tabs=3&case=leads');
+  await page.locator('body[data-case=played]').waitFor();
+  await page.evaluate(() => {
+    window.quorate.resume = () => Promise.reject(new Error('The test refuses to resume.'));
+  });
+  await page.keyboard.press('Space');
+  const alert = page.getByRole('alert').filter({ hasText: 'The test refuses to resume.' });
+  await expect(alert).toBeInViewport();
+  for (const screen of await page.locator('header nav').getByRole('button').all()) {
+    await screen.dispatchEvent('click');
+    await expect(alert).toBeInViewport();
+  }
+  await page.keyboard.press('w');
+  await expect(page.locator('html.projected')).toBeAttached();
+  await expect(alert).toBeInViewport();
+  await page.keyboard.press('w');
+  await page.keyboard.press('?');
+  await page.getByRole('dialog').getByRole('button', { name: 'Dismiss' }).click();
+  await expect(alert).toHaveCount(0);
+});
+
+function overflowPx(page: Page): Promise<number> {
+  return page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
+}
+
+// WCAG 1.4.10: a 1280 px window at 400% zoom.
+test.describe('at a width of 320 px', () => {
+  test.use({ viewport: { width: 320, height: 568 } });
+
+  test('the first page and the exercises do not scroll sideways', async ({ page }) => {
+    await open(page, 'page=front');
+    expect(await overflowPx(page)).toBe(0);
+    await page.goto(`${offlineFile}?exercise=nobodyWins`);
+    await page.getByRole('button', { name: /^Go on/ }).waitFor();
+    expect(await overflowPx(page)).toBe(0);
+  });
+
+  for (const locale of ['en', 'ko']) {
+    test.describe(locale, () => {
+      test.use({ locale });
+
+      test('no screen scrolls sideways @full', async ({ page }) => {
+        const overflows: string[] = [];
+        const measure = async (name: string): Promise<void> => {
+          const px = await overflowPx(page);
+          if (px > 0) overflows.push(`${name}: ${px} px`);
+        };
+        for (const query of ['page=front', 'page=error', 'page=lobby', 'page=lobby&host=0']) {
+          await open(page, query);
+          await measure(query);
+        }
+        for (const name of ['long-names', 'two-lead', 'pbft', 'paxos', 'half-way', 'question'])
+          for (const seat of ['host=1', 'host=0']) {
+            await open(page, `tabs=9&case=${name}&${seat}`);
+            await page.locator('body[data-case=played]').waitFor();
+            await measure(`${name}, ${seat}`);
+          }
+        for (const query of ['exercise=nobodyWins', 'free', 'recorded']) {
+          await page.goto(`${offlineFile}?${query}`);
+          await page.locator('main :is(button, a, input)').first().waitFor({ state: 'attached' });
+          await measure(query);
+        }
+        expect(overflows).toEqual([]);
+      });
+    });
+  }
+});
