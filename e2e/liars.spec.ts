@@ -285,9 +285,8 @@ test('a silent node stays silent over a crash of its lab, and a page that watche
 });
 
 /** What a liar of this kind signs contradicts itself; of the others nothing can be proved. */
-const isProvable = (strategy: Strategy, role: Role): boolean =>
-  ['equivocating', 'corrupt-digest', 'targeted', 'random'].includes(strategy) ||
-  (strategy === 'colluding' && role === 'primary');
+const isProvable = (strategy: Strategy): boolean =>
+  ['equivocating', 'corrupt-digest', 'targeted', 'random'].includes(strategy);
 
 for (const role of ['primary', 'backup'] as const) {
   test(`as ${role}, a liar of each kind in turn keeps nobody from agreeing @full`, async ({
@@ -303,7 +302,7 @@ for (const role of ['primary', 'backup'] as const) {
         await startAs(role, liar);
         await lie({ node: liar, strategy });
         for (let i = 0; i < 4; i += 1) await commit(honest, `${strategy} ${i}`);
-        if (isProvable(strategy, role)) await provedTo(honest, liar);
+        if (isProvable(strategy)) await provedTo(honest, liar);
         await stop();
       });
     }

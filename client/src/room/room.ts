@@ -569,6 +569,7 @@ export class Room {
     if (this.run !== null) this.#trace.repeatSummary();
     this.lies.tellReturned();
     this.answers.sendPending();
+    this.lies.refreshCollusion();
   }
 
   #save(done: Done = reported): void {

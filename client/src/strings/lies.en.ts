@@ -23,7 +23,10 @@ export const liesEn = {
     'lie-in-checkpoint': { name: 'Wrong state', text: 'Vouches for a state that nobody is in.' },
     'lie-to-clients': { name: 'Wrong answers', text: 'Gives clients results that never were.' },
     targeted: { name: 'Picks victims', text: 'Tells half of the others nothing, or nonsense.' },
-    colluding: { name: 'Conspires', text: 'Acts together with all others that conspire.' },
+    colluding: {
+      name: 'Conspires',
+      text: 'Colludes with the others that tick this. They wait until they are more than the protocol tolerates, and attack when one of them leads.',
+    },
     random: { name: 'Mixed', text: 'Lies in another way with each message.' },
   },
   /** Other words for those where nodes broadcast, and nobody orders requests or votes. */

@@ -25,7 +25,10 @@ export const liesKo: typeof liesEn = {
     'lie-in-checkpoint': { name: '틀린 상태', text: '아무도 있지 않은 상태를 보증합니다.' },
     'lie-to-clients': { name: '틀린 답', text: '클라이언트에게 없던 결과를 알립니다.' },
     targeted: { name: '골라 속이기', text: '나머지 절반에게는 아무 말도 안 하거나 헛소리를 합니다.' },
-    colluding: { name: '공모', text: '공모하는 다른 노드들과 함께 움직입니다.' },
+    colluding: {
+      name: '공모',
+      text: '이 항목을 고른 노드끼리 공모(collusion)합니다. 프로토콜이 견디는 수보다 많아질 때까지 기다렸다가, 그중 하나가 리더일 때 공격합니다.',
+    },
     random: { name: '섞어서', text: '메시지마다 다른 방식으로 거짓말합니다.' },
   },
   broadcasts: {

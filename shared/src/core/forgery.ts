@@ -47,6 +47,8 @@ export type LiarContext<Message = never> = {
   readonly self: NodeId;
   readonly voters: readonly NodeId[];
   readonly random: RandomState;
+  /** True if other nodes must derive the same forged proposal. It may then depend only on the proposal itself, not on `kept`. */
+  readonly isColluding?: boolean;
   /** By each proposal that the liar has met, as its protocol names it, the digest of the same in another order. */
   readonly otherOrders: Map<string, string>;
   /** What the liar keeps of what it has met, to show it where it proves something else; by keys of the protocol. */

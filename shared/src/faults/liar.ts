@@ -63,7 +63,15 @@ export class Liar {
     this.#sober = strategiesIn(options.forgery ?? undefined).filter(
       (strategy) => strategy !== 'random' && strategy !== 'colluding',
     );
-    this.#context = { self, voters, random: this.#random, otherOrders: new Map(), kept: new Map() };
+    const isColluding = spec.strategies.includes('colluding');
+    this.#context = {
+      self,
+      voters,
+      isColluding,
+      random: this.#random,
+      otherOrders: new Map(),
+      kept: new Map(),
+    };
     const others = voters.filter((voter) => !spec.club.includes(voter));
     const isOdd = nextInt(seedRandom(spec.plan, 'sides'), 0, 1);
     this.#side = new Set(others.filter((_voter, i) => i % 2 === isOdd));

@@ -9,7 +9,7 @@ import { TabRecordSchema, tabsMax } from '../tabs/roster.js';
 import { OrderSchema } from './order.js';
 
 /** The version of what tabs say to each other on the system plane. */
-export const systemVersion = 12;
+export const systemVersion = 13;
 
 /** A code that this tab does not know is a newer one's; what it means stands in the message. */
 const OrderErrorSchema = v.object({

@@ -28,6 +28,8 @@ const ClusterRequestSchema = v.object({
   ]),
 });
 
+const { plan, club: members } = liarSpecSchema.entries;
+
 /**
  * How a node is to lie in a run, or that it is to tell the truth again; and that everybody is to know how it lies. An order that `amends`
  * what the same tab has told the node before counts only while nobody else has told it anything since.
@@ -40,6 +42,10 @@ const LieOrderSchema = v.variant('kind', [
     amends: v.boolean(),
   }),
   v.object({ kind: v.literal('reveal'), run: RunIdSchema }),
+  /** From a server to the collusion registry: its plan (null once it stops colluding) and the members that it knows. */
+  v.object({ kind: v.literal('collude'), run: RunIdSchema, plan: v.nullable(plan), members }),
+  /** From the registry to a colluder: all servers that collude under its plan, sorted. */
+  v.object({ kind: v.literal('colluders'), run: RunIdSchema, plan, members }),
 ]);
 export type LieOrder = v.InferOutput<typeof LieOrderSchema>;
 
@@ -57,7 +63,7 @@ export type OrderAction = Extract<Order, { type: 'node' }>['action'];
 
 /** Whether an order is about lies, which are told to one tab alone. */
 export function isLieOrder(action: OrderAction): action is LieOrder {
-  return typeof action === 'object' && (action.kind === 'lie' || action.kind === 'reveal');
+  return typeof action === 'object' && ['lie', 'reveal', 'collude', 'colluders'].includes(action.kind);
 }
 
 /** Whether an order is carried out in the lab's time, as slowly as its pace wants. */

@@ -31,16 +31,20 @@ export function lessOf(spec: LiarSpec, strategy: Strategy): LiarSpec | null {
   return strategies.length === 0 ? null : { ...spec, strategies };
 }
 
-/** The same lies, each with the club of those that collude under its plan: they know of each other. */
-export function withClubs(specs: ReadonlyMap<NodeId, LiarSpec>): Map<NodeId, LiarSpec> {
-  const isIn = (spec: LiarSpec, plan: number): boolean =>
-    spec.plan === plan && spec.strategies.includes('colluding');
-  return new Map(
-    [...specs].map(([node, spec]) => {
-      const members = [...specs].flatMap(([other, its]) => (isIn(its, spec.plan) ? [other] : [])).sort();
-      return [node, { ...spec, club: isIn(spec, spec.plan) ? members : [node] }];
-    }),
-  );
+/** Returns the plan under which a node colludes, or null if it does not. */
+export function collusionPlan(spec: LiarSpec | null): number | null {
+  return spec?.strategies.includes('colluding') === true ? spec.plan : null;
+}
+
+/**
+ * Returns the behaviour to apply now. Colluders follow the protocol until they outnumber the faults that it tolerates. An earlier
+ * attack cannot succeed, and it would depose the primary or leave a replica behind, so that a later one would fail too.
+ */
+export function activeSpec(run: RunEntry | null, spec: LiarSpec | null): LiarSpec | null {
+  if (run === null || spec === null || collusionPlan(spec) === null) return spec;
+  const facts = findFacts(run.protocol);
+  const tolerated = facts?.bears.liars?.(run.voters.length, facts.parseOptions({})) ?? 0;
+  return spec.club.length > tolerated ? spec : lessOf(spec, 'colluding');
 }
 
 export function isSameSpec(a: LiarSpec | null, b: LiarSpec | null): boolean {

@@ -21,6 +21,8 @@ let kept: Map<string, KeptLies>;
 /** How often each tab has written. */
 let writes: string[];
 let told: string[];
+/** The tabs that have received an order. */
+let recipients: string[];
 let tabs: Map<string, Lies>;
 /** Whether somebody is here who signs what students ask for. */
 let isSigned: boolean;
@@ -38,6 +40,7 @@ beforeEach(() => {
   version = changed(open(host), host, { kind: 'appoint', node: ada.node });
   version = changed(version, host, { kind: 'start', run: entry('pbft') });
   [kept, writes, told, isSigned, tabs, lost] = [new Map(), [], [], true, new Map(), new Set()];
+  recipients = [];
   for (const who of [host, ada, eve, mia]) sit(who);
 });
 
@@ -68,10 +71,11 @@ function sit({ node: self }: Signer): void {
         done(null);
       },
       order: (node, order, done) => {
-        const code = lieRefusal(version, self, node);
+        const code = order.kind === 'collude' ? null : lieRefusal(version, self, node);
         if (code !== null) return done(new QuorateError(code, 'no'));
         const other = tabs.get(node);
         if (other === undefined || lost.has(node)) return done(away);
+        recipients.push(nameOf(node));
         other.obey(self, order, done);
       },
       onChange: () => undefined,
@@ -218,31 +222,56 @@ describe('a node that is told to lie in several ways', () => {
 });
 
 describe('an order to lie', () => {
-  test('names all that collude under one plan, and is given anew when one joins or ends', () => {
-    lie(host, eve, 'colluding');
+  const clubOf = ({ node }: Signer): readonly string[] =>
+    (kept.get(node)?.find((each) => each.node === node)?.spec?.club ?? []).map(nameOf).sort();
+
+  test('to collude takes effect once more than f nodes share a plan, whoever gave the orders', () => {
+    lie(ada, eve, 'colluding');
     lie(host, ada, 'colluding', 2);
-    lie(host, mia, 'colluding');
-    const both = [eve, mia].sort((a, b) => (a.node < b.node ? -1 : 1)).map(({ node }) => nameOf(node));
-    expect(told).toEqual([
-      'eve pbft colluding eve',
-      'ada pbft colluding ada',
-      `mia pbft colluding ${both}`,
-      `eve pbft colluding ${both}`,
-    ]);
+    expect(told).toEqual([]);
+    lie(mia, mia, 'colluding');
+    expect([eve, mia, ada].map(clubOf)).toEqual([['eve', 'mia'], ['eve', 'mia'], ['ada']]);
+    expect(told).toHaveLength(2);
     told = [];
-    end(host, mia);
-    expect(told).toEqual(['mia pbft truth', 'eve pbft colluding eve']);
+    end(mia, mia);
+    expect(told).toEqual(['mia pbft truth', 'eve pbft truth']);
   });
 
-  test('names the own node, too, where it colludes', () => {
-    lie(host, host, 'colluding');
+  test('to collude reaches no honest student, and the host does not list it', () => {
+    lie(eve, eve, 'colluding');
+    lie(mia, mia, 'colluding');
+    expect(new Set(recipients)).toEqual(new Set(['host', 'eve', 'mia']));
+    expect([host, ada].map(seenBy)).toEqual([[], []]);
+  });
+
+  test('to collude is registered with a co-host while the host is away, or later if neither is here', () => {
+    tabs.delete(host.node);
+    lie(eve, eve, 'colluding');
+    tabs.delete(ada.node);
+    expect(lie(mia, mia, 'colluding')).toBe('ok');
+    expect(clubOf(mia)).toEqual(['mia']);
+    sit(ada);
+    for (const who of [eve, mia]) at(who).refreshCollusion();
+    expect(clubOf(eve)).toEqual(['eve', 'mia']);
+  });
+
+  test('to collude survives a reload of the host without interruption, and drops a member that left meanwhile', () => {
+    for (const who of [eve, mia]) lie(who, who, 'colluding');
     told = [];
-    lie(host, eve, 'colluding');
-    expect(told.map((line) => line.split(' ').slice(0, 3).join(' '))).toEqual([
-      'eve pbft colluding',
-      'host pbft colluding',
-    ]);
-    expect(told.every((line) => line.includes('host') && line.includes('eve'))).toBe(true);
+    sit(host);
+    at(eve).refreshCollusion();
+    expect(told).toEqual([]);
+    for (const who of [host, ada]) tabs.delete(who.node);
+    end(mia, mia);
+    sit(host);
+    at(eve).refreshCollusion();
+    expect(clubOf(eve)).toEqual(['eve']);
+  });
+
+  test('to collude is not registered for a tab without a server, or at a student', () => {
+    const order = { kind: 'collude', run: 'pbft', plan: 1, members: [] } as const;
+    expect(ask((done) => at(host).obey(person().node, order, done))).toBe('unknown-node');
+    expect(ask((done) => at(mia).obey(eve.node, order, done))).toBe('not-host');
   });
 
   test('is refused where the tab is closed, has no server, or the protocol knows no such lie', () => {
@@ -261,7 +290,7 @@ describe('an order to lie', () => {
     lie(host, eve, 'colluding');
     lost.add(mia.node);
     expect(lie(host, mia, 'colluding')).toBe('unreachable');
-    expect(told.at(-1)).toBe('eve pbft colluding eve');
+    expect(clubOf(eve)).toEqual(['eve']);
     expect(seenBy(host)).toEqual(['eve colluding']);
   });
 
@@ -327,8 +356,8 @@ describe('of two who tell a node whether to lie the last counts', () => {
     lie(host, eve, 'colluding');
     calm(ada);
     lie(host, mia, 'colluding');
-    expect(told.at(-1)).toBe('mia pbft colluding mia');
-    expect([eve, mia, host].map(seenBy)).toEqual([[], ['mia colluding'], ['mia colluding']]);
+    expect(told).toEqual([]);
+    expect([eve, mia].map(seenBy)).toEqual([[], ['mia colluding']]);
   });
 
   test('and of a closed tab’s lies, only whoever has set them can end them', () => {

@@ -10,8 +10,9 @@ import type { RoomVersion } from '../document/signed.js';
 import type { LieOrder } from '../news/order.js';
 import type { Done } from '../tools/done.js';
 import { InOrder } from '../tools/in-order.js';
+import { CollusionRegistry, type Registration } from './collusion-registry.js';
 import { type KeptLie, type KeptLies, keptLiesMax } from './kept-lies.js';
-import { isSameSpec, lessOf, lieProblem, moreOf, withClubs } from './lie-specs.js';
+import { activeSpec, collusionPlan, isSameSpec, lessOf, lieProblem, moreOf } from './lie-specs.js';
 
 /** Changes of who lies that wait for their turn. */
 const waitingMax = 64;
@@ -44,13 +45,15 @@ export class Lies {
   readonly #away: Set<NodeId>;
   /** The lies that were saved last, as text. */
   #saved: string;
+  readonly #registry = new CollusionRegistry((node, order, done) => this.#send(node, order, done));
 
   constructor(context: LiesContext) {
     this.#context = context;
     this.#lies = context.kept;
     this.#saved = JSON.stringify(context.kept);
     this.#away = new Set(context.kept.flatMap(({ node }) => (node === context.self ? [] : [node])));
-    for (const { node, run, spec } of context.kept) if (node === context.self) context.lab?.lie(run, spec);
+    for (const { node, run, spec } of context.kept)
+      if (node === context.self) context.lab?.lie(run, activeSpec(runOn(this.#document, run), spec));
   }
 
   get #document(): RoomDocument | null {
@@ -127,15 +130,17 @@ export class Lies {
   /** Carries out another tab's order about this node's lies. */
   obey(by: NodeId, order: LieOrder, done: Done): void {
     this.#obey(by, order, (error) => {
-      if (error === null && order.kind === 'lie') this.#save(done);
+      if (error === null && (order.kind === 'lie' || order.kind === 'colluders')) this.#save(done);
       else done(error);
     });
   }
 
   #obey(by: NodeId, order: LieOrder, done: Done): void {
-    const { self, lab, change } = this.#context;
+    const { self, change } = this.#context;
     const run = runOn(this.#document, order.run);
     if (run === null) return done(new QuorateError('not-running', 'That run is not on here.'));
+    if (order.kind === 'collude') return this.#acceptRegistration(run, by, order, done);
+    if (order.kind === 'colluders') return this.#acceptColluders(run, order, done);
     const own = this.#lieOf(run.id, self)?.spec ?? null;
     if (order.kind === 'reveal') {
       if (own === null)
@@ -151,12 +156,69 @@ export class Lies {
     }
     if (by === self && !this.#mayEndOwn(run.id))
       return done(new QuorateError('not-allowed', 'Host or co-host made this node lie, and can end it.'));
-    if (!isSameSpec(own, spec)) lab?.lie(run.id, spec);
-    if (spec === null) this.#forget({ run: run.id, node: self });
-    else this.#put({ run: run.id, node: self, by, spec });
+    const isSamePlan = collusionPlan(own) === collusionPlan(spec);
+    const club = own !== null && isSamePlan ? own.club : [self];
+    this.#setOwn(run, by, spec === null ? null : { ...spec, club });
     // Another tab that gave this order tells everybody by itself.
     if (by === self) this.#recantOwn();
+    if (isSamePlan) done(null);
+    else this.#register(run, () => done(null));
+  }
+
+  #setOwn(run: RunEntry, by: NodeId, spec: LiarSpec | null): void {
+    const { self, lab } = this.#context;
+    const active = activeSpec(run, spec);
+    if (!isSameSpec(activeSpec(run, this.#lieOf(run.id, self)?.spec ?? null), active))
+      lab?.lie(run.id, active);
+    if (spec === null) this.#forget({ run: run.id, node: self });
+    else this.#put({ run: run.id, node: self, by, spec });
+  }
+
+  /** Reports this node's collusion to the registry, if a tab that runs one is here. `refreshCollusion` retries after a failure. */
+  #register(run: RunEntry, settled: () => void): void {
+    const { self, isHere } = this.#context;
+    const version = this.#context.version();
+    const candidates = version === null ? [] : [version.document.host, ...version.charter.coHosts];
+    const registry = candidates.find((node) => node === self || isHere(node));
+    if (registry === undefined) return settled();
+    const spec = this.#lieOf(run.id, self)?.spec ?? null;
+    const order = {
+      kind: 'collude',
+      run: run.id,
+      plan: collusionPlan(spec),
+      members: spec?.club ?? [],
+    } as const;
+    this.#send(registry, order, settled);
+  }
+
+  /** Registers this node again in every run in which it colludes. Call it periodically. */
+  refreshCollusion(): void {
+    for (const run of runsOn(this.#document))
+      if (this.#ownLies(run.id).includes('colluding')) this.#register(run, () => undefined);
+  }
+
+  #acceptRegistration(run: RunEntry, from: NodeId, order: Registration, done: Done): void {
+    if (!this.#isDirecting) return done(new QuorateError('not-host', 'Register with the host or a co-host.'));
+    const problem = lieProblem(run, from, 'colluding');
+    if (problem === null) this.#registry.register(run, from, order);
+    done(problem);
+  }
+
+  #acceptColluders(
+    run: RunEntry,
+    { plan, members }: Extract<LieOrder, { kind: 'colluders' }>,
+    done: Done,
+  ): void {
+    const own = this.#lieOf(run.id, this.#context.self);
+    if (own === undefined || own.spec === null || collusionPlan(own.spec) !== plan)
+      return done(new QuorateError('bad-fault', 'This node does not collude under that plan.'));
+    this.#setOwn(run, own.by, { ...own.spec, club: members });
     done(null);
+  }
+
+  #send(node: NodeId, order: LieOrder, done: Done): void {
+    if (node === this.#context.self) this.obey(node, order, done);
+    else this.#context.order(node, order, done);
   }
 
   /** Takes back what everybody was told of this node's lies and is true no more. */
@@ -267,10 +329,12 @@ export class Lies {
    */
   linkUp(node: NodeId): void {
     this.#recantOwn();
+    // Either end of the link may have reloaded and lost its registry.
+    if (this.#isDirecting || roleOf(this.#context.version(), node) !== 'student') this.refreshCollusion();
     if (!this.#isDirecting) return;
     for (const lie of this.#lies)
       if (lie.node === node && runOn(this.#document, lie.run) !== null)
-        this.#tell(lie, true, this.#told(lie.run));
+        this.#tell(lie, true, () => this.#save(reported));
   }
 
   /** Looks who of those that were away is back, perhaps without a link to this tab: `linkUp` is for those that have one. */
@@ -282,6 +346,7 @@ export class Lies {
   /** The room document is another one: who lied in a run that has ended is honest again. */
   follow({ runs }: RoomDocument): void {
     this.#recantOwn();
+    this.#registry.retain(runs.filter(({ running }) => running));
     const ended = new Set(runs.filter(({ running }) => !running).map(({ id }) => id));
     const left = this.#lies.filter(({ run }) => !ended.has(run));
     if (left.length === this.#lies.length) return;
@@ -320,37 +385,12 @@ export class Lies {
   }
 
   /**
-   * Tells a node how to lie, and those that collude with it, or did, who is in their club now; answers what the node says. Where it
-   * `amends` what this tab has told it before, it counts only if nobody else has told it anything since.
+   * Sends a node its Byzantine behaviour and passes on the node's reply. An order that `amends` this tab's previous one is accepted only
+   * if no other tab has sent one since.
    */
   #set(run: RunId, node: NodeId, spec: LiarSpec | null, amends: boolean, done: Done): void {
-    const next = this.#wished(run);
-    if (spec === null) next.delete(node);
-    else next.set(node, spec);
-    const lie = { run, node, by: this.#context.self, spec: withClubs(next).get(node) ?? null };
-    this.#tell(lie, amends, (error) => {
-      // A club must not count on whoever has not heard of it.
-      if (error === null || spec === null) this.#tellClubs(run);
-      done(error);
-    });
+    this.#tell({ run, node, by: this.#context.self, spec }, amends, done);
     this.#context.onChange();
-  }
-
-  /** Tells those that this tab has made lie who is in their club, where that is another one now. */
-  #tellClubs(run: RunId): void {
-    const { self } = this.#context;
-    const known = this.#wished(run);
-    for (const [node, spec] of withClubs(known))
-      if (!isSameSpec(spec, known.get(node) ?? null))
-        this.#tell({ run, node, by: self, spec }, true, this.#told(run));
-  }
-
-  /** An answer that nobody waits for. A node that lies no more leaves its clubs; one that was away hears the order at its next link. */
-  #told(run: RunId): Done {
-    return (error) => {
-      if (error?.code === 'bad-fault') this.#tellClubs(run);
-      this.#save(reported);
-    };
   }
 
   /** Tells a node what this tab wishes of it, and keeps that until the node says that it is over; answers what it says. */

@@ -150,6 +150,8 @@ export class Orders {
 
   #refusal(by: NodeId, target: NodeId, action: OrderAction): QuorateError | null {
     const { version } = this.#context.document;
+    // Any server may register its own collusion. `Lies` checks the sender against the run.
+    if (isLieOrder(action) && action.kind === 'collude') return null;
     // What a node says for its owner, and what it lies, are host's and co-hosts' alone to decide for others.
     const code =
       isLieOrder(action) || isCommand(action)
@@ -203,6 +205,6 @@ function isCommand(action: OrderAction): boolean {
 /** The verb for a refusal: what somebody may not do to a node. */
 function wordOf(action: OrderAction): string {
   if (typeof action === 'string') return action;
-  if (isLieOrder(action)) return action.kind === 'lie' ? 'tell lies through' : 'reveal';
+  if (isLieOrder(action)) return action.kind === 'reveal' ? 'reveal' : 'tell lies through';
   return action.kind === 'control' ? 'ask through' : 'step';
 }

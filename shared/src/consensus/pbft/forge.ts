@@ -10,6 +10,7 @@ import {
   type Reign,
   type Word,
 } from '../../core/index.js';
+import { writtenIn } from '../../store/index.js';
 import { batchDigest } from './digests.js';
 import { forgeNewView, forgeViewChange, learnForViews } from './forge-views.js';
 import { anyDigest, own, unsigned } from './made-up.js';
@@ -79,8 +80,11 @@ const ordersMax = 1_024;
  * Real requests, signed by their clients. Of two that come alone, one after the other, the first is held back and told behind the second;
  * one behind several is simply there twice.
  */
-function inOtherOrder(message: PrePrepareMessage, { kept }: Pick<LiarContext<PbftMessage>, 'kept'>): Batch {
+function inOtherOrder(message: PrePrepareMessage, { kept, isColluding }: LiarContext<PbftMessage>): Batch {
   const { batch, prePrepare } = message;
+  // Colluders may have joined or restarted at different times, so they cannot rely on earlier proposals. They replace a batch with the
+  // null request, and leave session upkeep alone so that the first conflict is about a command that somebody submitted.
+  if (isColluding === true) return hasWrite(batch) ? nullBatch : batch;
   if (batch.length > 1) return [...batch].reverse();
   if (isHeldBack(message)) return nullBatch;
   const { view, sequence } = prePrepare.body;
@@ -88,7 +92,11 @@ function inOtherOrder(message: PrePrepareMessage, { kept }: Pick<LiarContext<Pbf
   return [...batch, ...(before?.type === 'prePrepare' ? before.batch : batch)];
 }
 
-/** By its number alone: so all who collude tell the same, whatever else they have heard. */
+function hasWrite(batch: Batch): boolean {
+  return batch.some(({ body }) => body.operations.some((operation) => writtenIn(operation) !== null));
+}
+
+/** Returns whether an equivocating primary postpones this request: a single request at an odd sequence number. */
 function isHeldBack({ batch, prePrepare }: PrePrepareMessage): boolean {
   return batch.length === 1 && prePrepare.body.sequence % 2 === 1;
 }

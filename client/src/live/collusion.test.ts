@@ -1,0 +1,42 @@
+import { describe, expect, test } from 'vitest';
+import { collusionTrial, isViolated, pbftClass, type Scenario, submit } from './testing/collusion.js';
+
+const plain: Scenario = {
+  seed: 1,
+  backup: 0,
+  first: 'primary',
+  before: 'nothing',
+  between: 'nothing',
+  after: 'nothing',
+  byHost: 'neither',
+  submitter: 0,
+  commands: 1,
+  pace: 1,
+};
+
+describe('two of four PBFT replicas that collude, one of them the primary', () => {
+  test.each<Partial<Scenario>>([
+    {},
+    { seed: 2, first: 'backup', backup: 1, before: 'commit', submitter: 2 },
+    { seed: 3, between: 'commit', submitter: 3, commands: 3 },
+    { seed: 4, before: 'view-change', pace: 1 / 20 },
+    { seed: 5, after: 'reload-colluders', byHost: 'backup' },
+    { seed: 1, first: 'backup', before: 'view-change', between: 'reload-host' },
+    { seed: 6, between: 'reload-host', byHost: 'primary', submitter: 1 },
+  ])('violate agreement with the next command: %o', async (varied) => {
+    await collusionTrial({ ...plain, ...varied });
+  });
+});
+
+test('a primary that colludes alone follows the protocol, also after its partner has stopped', async () => {
+  const { lesson, replicas, primary, backups } = await pbftClass(7);
+  const [partner = primary] = backups;
+  for (const { id, quorate } of [primary, partner]) await lesson.answer(quorate.lies.add(id, 'colluding'));
+  await lesson.answer(partner.quorate.lies.remove(partner.id));
+  lesson.advance(100);
+  for (const tab of replicas) await lesson.answer(submit(tab, tab.name));
+  lesson.advance(3_000);
+  expect(isViolated(lesson.host)).toBe(false);
+  expect(new Set(replicas.map(({ quorate }) => quorate.status().digest)).size).toBe(1);
+  expect(lesson.host.quorate.evidence()).toEqual([]);
+});
