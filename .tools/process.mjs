@@ -20,6 +20,21 @@ export function say(line) {
 }
 
 /**
+ * Returns the parsed contents of a file that records finished work, or undefined if the file is missing or was
+ * truncated by an interruption.
+ * @param {string} file
+ */
+export function readRecord(file) {
+  if (!existsSync(file)) return undefined;
+  try {
+    return JSON.parse(readFileSync(file, 'utf8'));
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
+  }
+}
+
+/**
  * @typedef {object} RunOptions
  * @property {NodeJS.ProcessEnv} [env] added to this process's own
  * @property {number} [timeLimitMs] ends the program (SIGTERM, then SIGKILL) once it has run that long

@@ -3,21 +3,26 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
-import { root, run, runPackage, say, ToolError } from './process.mjs';
-
-const nodeNeeded = [20, 19];
+import { readRecord, root, run, runPackage, say, ToolError } from './process.mjs';
 
 /**
- * Throws a ToolError unless this Node can run Quorate.
+ * Throws a ToolError unless this Node version is within `engines.node` of package.json. Nothing is installed yet, so
+ * this reads the range itself; it understands alternatives of the forms `^X.Y.0` and `>=X.Y.0`.
  * @param {string} [version] such as `v20.19.0`
  */
 export function requireNode(version = process.version) {
   const [major = 0, minor = 0] = version.replace(/^v/, '').split('.').map(Number);
-  const [majorNeeded = 0, minorNeeded = 0] = nodeNeeded;
-  if (major > majorNeeded || (major === majorNeeded && minor >= minorNeeded)) return;
-  throw new ToolError(
-    `Quorate needs Node ${nodeNeeded.join('.')} or newer, this is ${version}: see https://nodejs.org`,
-  );
+  /** @type {string} */
+  const range = readJson(path.join(root, 'package.json')).engines.node;
+  const names = [];
+  for (const [, operator, firstMajor, firstMinor] of range.matchAll(/(\^|>=)(\d+)\.(\d+)\.0/g)) {
+    if (major === Number(firstMajor) && minor >= Number(firstMinor)) return;
+    if (operator === '>=' && major > Number(firstMajor)) return;
+    const first = firstMinor === '0' ? firstMajor : `${firstMajor}.${firstMinor}`;
+    names.push(operator === '^' ? `${firstMajor} (from ${first})` : `${first} and later`);
+  }
+  const supported = `${names.slice(0, -1).join(', ')}, or ${names.at(-1)}`;
+  throw new ToolError(`Quorate needs Node ${supported}, but this is ${version}: see https://nodejs.org`);
 }
 
 /**
@@ -26,25 +31,67 @@ export function requireNode(version = process.version) {
  * @property {string} [integrity]
  * @property {boolean} [link]
  * @property {boolean} [optional]
+ * @property {readonly string[]} [os]
+ * @property {readonly string[]} [cpu]
+ * @property {readonly string[]} [libc]
  * @typedef {{ readonly packages?: Readonly<Record<string, LockEntry>> }} Lockfile
+ * @typedef {{ readonly os: string, readonly cpu: string, readonly libc: string }} Platform
  */
+
+/** @returns {Platform} */
+function currentPlatform() {
+  // Without this, the report looks up the host name of every open socket.
+  Object.assign(process.report, { excludeNetwork: true });
+  const { header } = /** @type {{ header: { glibcVersionRuntime?: string } }} */ (process.report.getReport());
+  return { os: process.platform, cpu: process.arch, libc: header.glibcVersionRuntime ? 'glibc' : 'musl' };
+}
+
+/**
+ * Returns whether a package is needed on this platform. An optional package that names the platform holds a native
+ * binary that the build needs. npm skips it silently under an unsupported Node version or when its download fails.
+ * @param {LockEntry} entry
+ * @param {Platform} platform
+ */
+function isRequired({ optional, os, cpu, libc }, platform) {
+  if (!optional) return true;
+  return (
+    os?.includes(platform.os) === true &&
+    (cpu?.includes(platform.cpu) ?? true) &&
+    (libc?.includes(platform.libc) ?? true)
+  );
+}
 
 /**
  * Whether what is installed is what the lockfile asks for. npm leaves a lockfile of its own in node_modules, written
  * last, so an installation that was interrupted or is out of date shows.
  * @param {Lockfile} wanted package-lock.json
  * @param {Lockfile | undefined} installed node_modules/.package-lock.json
+ * @param {Platform} [platform]
  */
-export function isInstalled(wanted, installed) {
+export function isInstalled(wanted, installed, platform = currentPlatform()) {
   if (installed?.packages === undefined) return false;
   const has = installed.packages;
   return Object.entries(wanted.packages ?? {}).every(([where, entry]) => {
     if (!where.includes('node_modules/')) return true;
     const found = has[where];
-    // An optional package belongs to another platform when it is missing.
-    if (found === undefined) return entry.optional === true;
+    if (found === undefined) return !isRequired(entry, platform);
     return found.version === entry.version && found.integrity === entry.integrity;
   });
+}
+
+/**
+ * Returns npm's record of what is installed in a folder, without the packages that have since been deleted, for example
+ * by an interrupted `npm ci`.
+ * @param {string} folder
+ * @returns {Lockfile}
+ */
+export function readInstalled(folder) {
+  /** @type {Lockfile | undefined} */
+  const record = readRecord(path.join(folder, 'node_modules', '.package-lock.json'));
+  const present = Object.entries(record?.packages ?? {}).filter(([where]) =>
+    existsSync(path.join(folder, where, 'package.json')),
+  );
+  return { packages: Object.fromEntries(present) };
 }
 
 /** Installs Quorate's dependencies when they are missing or not those of the lockfile. */
@@ -58,25 +105,32 @@ export async function ensureDependencies() {
  */
 export async function installPackages(folder) {
   const lockPath = path.join(folder, 'package-lock.json');
-  const installedPath = path.join(folder, 'node_modules', '.package-lock.json');
   const hasLock = existsSync(lockPath);
-  if (
-    hasLock &&
-    isInstalled(readJson(lockPath), existsSync(installedPath) ? readJson(installedPath) : undefined)
-  )
-    return;
+  if (hasLock && isInstalled(readJson(lockPath), readInstalled(folder))) return;
   say('installing dependencies');
   const npmScript = process.env['npm_execpath'];
   const [command, first] = npmScript?.endsWith('.js') ? [process.execPath, [npmScript]] : ['npm', []];
   /** @param {readonly string[]} args */
   const npm = (...args) =>
-    run(command, [...first, ...args, '--include=dev', '--no-audit', '--no-fund', '--loglevel=error'], {
-      output: 'stderr',
-      cwd: folder,
-    });
+    run(
+      command,
+      [
+        ...first,
+        ...args,
+        '--include=dev',
+        '--include=optional',
+        '--no-audit',
+        '--no-fund',
+        '--loglevel=error',
+      ],
+      {
+        output: 'stderr',
+        cwd: folder,
+      },
+    );
   let code = hasLock ? await npm('ci') : 1;
   if (code !== 0) {
-    say('the lockfile does not fit, taking what package.json asks for');
+    say('could not install from the lockfile, trying the versions in package.json');
     code = await npm('install', '--no-save');
   }
   if (code !== 0) throw new ToolError('npm could not install the dependencies: see its message above');

@@ -1,8 +1,10 @@
-import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { findInstalled, isInstalled, requireNode } from './setup.mjs';
+import semver from 'semver';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { root } from './process.mjs';
+import { findInstalled, isInstalled, readInstalled, requireNode } from './setup.mjs';
 
 describe('looking for a browser', () => {
   let folder = '';
@@ -68,12 +70,36 @@ describe('looking for a browser', () => {
 });
 
 describe('the version of Node', () => {
-  it.each(['v20.19.0', 'v20.20.2', 'v22.1.0', 'v100.0.0'])('%s will do', (version) => {
-    expect(() => requireNode(version)).not.toThrow();
+  /** @param {string} file */
+  const read = (file) => JSON.parse(readFileSync(path.join(root, file), 'utf8'));
+  /** @type {string} */
+  const claimed = read('package.json').engines.node;
+
+  it('is accepted exactly when it satisfies `engines`', () => {
+    for (let major = 16; major <= 30; major++) {
+      for (let minor = 0; minor <= 25; minor++) {
+        const version = `v${major}.${minor}.1`;
+        const check = expect(() => requireNode(version), version);
+        if (semver.satisfies(version, claimed)) check.not.toThrow();
+        else check.toThrow();
+      }
+    }
   });
 
-  it.each(['v18.20.4', 'v20.18.3', 'v9.0.0'])('%s is refused in one line', (version) => {
-    expect(() => requireNode(version)).toThrow(/^Quorate needs Node 20\.19 or newer, this is v[\d.]+: .*$/);
+  it.each(['v9.0.0', 'v20.18.3', 'v21.7.3', 'v22.11.0'])('%s is refused in one sentence', (version) => {
+    expect(() => requireNode(version)).toThrow(
+      `Quorate needs Node 20 (from 20.19), 22 (from 22.12), or 24 and later, but this is ${version}: see https://nodejs.org`,
+    );
+  });
+
+  it('is supported by every dependency', () => {
+    /** @type {Record<string, { engines?: { node?: string }, optional?: boolean, os?: string[] }>} */
+    const packages = read('package-lock.json').packages;
+    const narrower = Object.entries(packages)
+      // Optional packages for no particular system, such as the WebAssembly fallback, are not needed.
+      .filter(([, { optional, os }]) => !optional || os !== undefined)
+      .filter(([, { engines }]) => !semver.subset(claimed, engines?.node ?? '*'));
+    expect(narrower.map(([where, { engines }]) => `${where}: ${engines?.node}`)).toEqual([]);
   });
 });
 
@@ -92,6 +118,30 @@ describe('whether the dependencies are installed', () => {
   it('knows a complete installation, without the optional packages of other platforms', () => {
     const packages = { ...shared, 'node_modules/vite': { version: '8.3.8', integrity: 'sha512-a' } };
     expect(isInstalled(wanted, { packages })).toBe(true);
+  });
+
+  it.each([
+    [{ os: 'linux', cpu: 'x64', libc: 'glibc' }, false],
+    [{ os: 'linux', cpu: 'x64', libc: 'musl' }, true],
+    [{ os: 'linux', cpu: 'arm64', libc: 'glibc' }, true],
+    [{ os: 'darwin', cpu: 'x64', libc: 'glibc' }, true],
+  ])('requires a native binding only on its own platform: %j', (platform, isComplete) => {
+    const binding = { optional: true, os: ['linux'], cpu: ['x64'], libc: ['glibc'] };
+    expect(isInstalled({ packages: { 'node_modules/binding': binding } }, { packages: {} }, platform)).toBe(
+      isComplete,
+    );
+  });
+
+  it("does not trust npm's record if it is truncated or lists a deleted package", () => {
+    const folder = mkdtempSync(path.join(os.tmpdir(), 'quorate-installed-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    mkdirSync(path.join(folder, 'node_modules/kept'), { recursive: true });
+    writeFileSync(path.join(folder, 'node_modules/kept/package.json'), '{}');
+    const record = path.join(folder, 'node_modules/.package-lock.json');
+    writeFileSync(record, JSON.stringify({ packages: { 'node_modules/kept': {}, 'node_modules/gone': {} } }));
+    expect(readInstalled(folder)).toEqual({ packages: { 'node_modules/kept': {} } });
+    writeFileSync(record, '{"packa');
+    expect(readInstalled(folder)).toEqual({ packages: {} });
   });
 
   it.each([
