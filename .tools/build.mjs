@@ -1,39 +1,152 @@
 // Builds what is to be run, and only what has changed.
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
-import { root, runPackage, say, ToolError } from './process.mjs';
+import { readRecord, root, runPackage, say, ToolError } from './process.mjs';
 
 /**
  * Compiles TypeScript projects and what they stand on (tsc itself skips what is up to date).
  * @param {readonly string[]} projects folders with a tsconfig.json, such as `signaling-server`
  */
 export async function compile(...projects) {
+  const record = path.join(root, '.cache', 'compiled.json');
+  const listOutputs = () =>
+    ['shared', 'signaling-server', 'e2e'].flatMap((workspace) => {
+      const dist = path.join(root, workspace, 'dist');
+      return listFiles(dist).map((file) => path.join(dist, file));
+    });
+  invalidateIfIncomplete(readRecord(record) ?? [], listOutputs());
   const code = await runPackage('typescript', 'tsc', ['-b', ...projects], { output: 'stderr' });
   if (code !== 0) throw new ToolError(`${projects.join(', ')} did not compile: see above`);
+  writeRecord(record, listOutputs());
 }
 
-/** Bundles the client into client/dist, unless it has been bundled from these very sources. */
-export async function bundleClient() {
-  const stamp = path.join(root, '.cache', 'client.hash');
+/**
+ * Deletes tsc's build info if a compiled file has disappeared, as after `rm -r dist/*`. tsc trusts its build info and
+ * would never write that file again.
+ * @param {readonly string[]} expected the output files after the last compilation
+ * @param {readonly string[]} present the output files now
+ */
+export function invalidateIfIncomplete(expected, present) {
+  const presentSet = new Set(present);
+  if (expected.every((file) => presentSet.has(file))) return;
+  for (const file of present) if (file.endsWith('.tsbuildinfo')) rmSync(file, { force: true });
+}
+
+/**
+ * Bundles the client into client/dist, unless a complete bundle of these sources is already there.
+ * @param {{ readonly keepPrevious?: boolean }} [options] see `updateBundle`
+ */
+export async function bundleClient({ keepPrevious = true } = {}) {
   const sources = ['client', 'shared/src', 'shared/package.json', 'package-lock.json'];
-  const hash = hashFiles(sources.map((source) => path.join(root, source)));
-  const isCurrent = existsSync(stamp) && readFileSync(stamp, 'utf8') === hash;
-  if (isCurrent && existsSync(path.join(root, 'client', 'dist', 'index.html'))) return;
+  const sourceHash = hashFiles(sources.map((source) => path.join(root, source)));
+  await updateBundle(path.join(root, 'client'), sourceHash, runVite, keepPrevious);
+}
+
+/** @param {string} outDir */
+async function runVite(outDir) {
   say('building');
   const alone = ['--config', 'vite.alone.config.ts'];
   // The app, the solo lab, that as one file, and the check before class.
-  for (const options of [[], alone, [...alone, '--mode', 'file'], ['--config', 'vite.check.config.ts']]) {
+  for (const options of [
+    ['--outDir', outDir],
+    [...alone, '--outDir', outDir],
+    [...alone, '--mode', 'file', '--outDir', path.join(outDir, 'file')],
+    ['--config', 'vite.check.config.ts', '--outDir', outDir],
+  ]) {
     const code = await runPackage('vite', 'vite', ['build', ...options, '--logLevel', 'warn'], {
       cwd: path.join(root, 'client'),
       output: 'stderr',
     });
     if (code !== 0) throw new ToolError('the client could not be built: see above');
   }
-  mkdirSync(path.dirname(stamp), { recursive: true });
-  writeFileSync(stamp, hash);
+}
+
+/**
+ * Brings `folder`/dist up to date while a server may be serving it. The build goes to a staging directory, so a failed
+ * or interrupted build changes nothing.
+ * @param {string} folder
+ * @param {string} sourceHash identifies the sources
+ * @param {(outDir: string) => Promise<void>} build
+ * @param {boolean} keepPrevious whether to keep the files of the previous build, which open tabs may still request
+ */
+export async function updateBundle(folder, sourceHash, build, keepPrevious) {
+  const dist = path.join(folder, 'dist');
+  const recordFile = path.join(folder, '.cache', 'bundle.json');
+  /** @param {readonly string[]} files */
+  const hashOutput = (files) => hashFiles(files.map((file) => path.join(dist, file)));
+  /** @type {{ sourceHash: string, outputHash: string, files: string[] } | undefined} */
+  const previous = readRecord(recordFile);
+  const previousFiles = previous?.files ?? listFiles(dist);
+  let files = previousFiles;
+  if (previous?.sourceHash !== sourceHash || previous.outputHash !== hashOutput(previous.files)) {
+    mkdirSync(path.dirname(recordFile), { recursive: true });
+    const staging = mkdtempSync(path.join(folder, '.cache', 'build-'));
+    const removeStaging = () => rmSync(staging, { recursive: true, force: true });
+    // Ctrl-C exits the process without running `finally`.
+    process.once('exit', removeStaging);
+    try {
+      await build(staging);
+      files = moveFiles(staging, dist);
+    } finally {
+      process.off('exit', removeStaging);
+      removeStaging();
+    }
+    writeRecord(recordFile, { sourceHash, outputHash: hashOutput(files), files });
+  } else if (keepPrevious) return;
+  const kept = new Set(keepPrevious ? [...files, ...previousFiles] : files);
+  for (const file of listFiles(dist)) if (!kept.has(file)) rmSync(path.join(dist, file), { force: true });
+}
+
+/**
+ * Moves each file atomically, and pages after the assets that they refer to. Returns the relative paths.
+ * @param {string} from
+ * @param {string} to
+ */
+function moveFiles(from, to) {
+  /** @param {string} file */
+  const isPage = (file) => /\.html(?:\.gz)?$/.test(file);
+  const files = listFiles(from).sort((a, b) => Number(isPage(a)) - Number(isPage(b)));
+  for (const file of files) {
+    mkdirSync(path.dirname(path.join(to, file)), { recursive: true });
+    renameSync(path.join(from, file), path.join(to, file));
+  }
+  return files;
+}
+
+/**
+ * Returns the relative paths of all files below a folder, which may be missing.
+ * @param {string} folder
+ * @returns {string[]}
+ */
+function listFiles(folder) {
+  if (!existsSync(folder)) return [];
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
+    entry.isDirectory()
+      ? listFiles(path.join(folder, entry.name)).map((file) => path.join(entry.name, file))
+      : [entry.name],
+  );
+}
+
+/**
+ * @param {string} file
+ * @param {unknown} value
+ */
+function writeRecord(file, value) {
+  mkdirSync(path.dirname(file), { recursive: true });
+  writeFileSync(file, JSON.stringify(value));
 }
 
 /**

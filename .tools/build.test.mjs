@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
-import { hashFiles } from './build.mjs';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { hashFiles, invalidateIfIncomplete, updateBundle } from './build.mjs';
 
 let folder = '';
 
@@ -40,4 +40,65 @@ it('does not build again for tests, outputs and dependencies', () => {
   write('dist/main.js', 'export {};');
   write('node_modules/vite/index.js', 'export {};');
   expect(hashFiles([folder, path.join(folder, 'not-there')])).toBe(before);
+});
+
+it("deletes tsc's build info only when a compiled file has disappeared", () => {
+  write('dist/.tsbuildinfo', '{}');
+  const info = path.join(folder, 'dist/.tsbuildinfo');
+  invalidateIfIncomplete([info, 'main.js'], [info, 'main.js', 'new.js']);
+  expect(readdirSync(path.join(folder, 'dist'))).toEqual(['.tsbuildinfo']);
+  invalidateIfIncomplete([info, 'main.js'], [info]);
+  expect(readdirSync(path.join(folder, 'dist'))).toEqual([]);
+});
+
+describe('updating the bundle', () => {
+  const served = () => readdirSync(path.join(folder, 'dist')).sort();
+  const page = () => readFileSync(path.join(folder, 'dist/index.html'), 'utf8');
+
+  /**
+   * Builds a page and a script that are named after `version`. Resolves to the number of builds that ran.
+   * @param {string} version
+   */
+  async function update(version, keepPrevious = true) {
+    const build = vi.fn(async (/** @type {string} */ outDir) => {
+      for (const name of ['index.html', `${version}.js`]) writeFileSync(path.join(outDir, name), version);
+    });
+    await updateBundle(folder, version, build, keepPrevious);
+    return build.mock.calls.length;
+  }
+
+  it('keeps the previous build for open tabs, but not the one before it', async () => {
+    for (const version of ['a', 'b', 'c']) await update(version);
+    expect(await update('c')).toBe(0);
+    expect(served()).toEqual(['b.js', 'c.js', 'index.html']);
+    expect(page()).toBe('c');
+  });
+
+  it('removes the previous build for packaging', async () => {
+    for (const version of ['a', 'b']) await update(version);
+    expect(await update('b', false)).toBe(0);
+    expect(served()).toEqual(['b.js', 'index.html']);
+  });
+
+  it('leaves the served files alone when a build fails', async () => {
+    await update('a');
+    const failing = async (/** @type {string} */ outDir) => {
+      writeFileSync(path.join(outDir, 'index.html'), 'half');
+      throw new Error('interrupted');
+    };
+    await expect(updateBundle(folder, 'b', failing, true)).rejects.toThrow('interrupted');
+    expect([served(), page()]).toEqual([['a.js', 'index.html'], 'a']);
+    expect(readdirSync(path.join(folder, '.cache'))).toEqual(['bundle.json']);
+  });
+
+  it.each([
+    ['a file is missing', () => rmSync(path.join(folder, 'dist/a.js'))],
+    ['a file was overwritten', () => write('dist/index.html', 'other')],
+    ['the record is truncated', () => write('.cache/bundle.json', '{"sou')],
+  ])('builds again when %s', async (_name, damage) => {
+    await update('a');
+    damage();
+    expect(await update('a')).toBe(1);
+    expect([served(), page()]).toEqual([['a.js', 'index.html'], 'a']);
+  });
 });

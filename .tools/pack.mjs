@@ -25,6 +25,6 @@ async function bundleServer() {
 await runTool(async () => {
   requireNode();
   await ensureDependencies();
-  await bundleClient();
+  await bundleClient({ keepPrevious: false });
   await bundleServer();
 });
