@@ -45,7 +45,7 @@ export function startHttps(
 }
 
 /** Reads the port from the addresses that the server prints. */
-function portOf(child: ChildProcess): Promise<number> {
+export function portOf(child: ChildProcess): Promise<number> {
   return new Promise((resolve, reject) => {
     let printed = '';
     child.stdout?.on('data', (chunk: Buffer) => {

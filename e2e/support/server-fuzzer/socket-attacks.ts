@@ -1,0 +1,267 @@
+import { nextChance, nextInt, nextUint32, pick, type RandomState } from '@quorate/shared/core';
+import { mutateBytes, mutateValue, randomBytes } from '@quorate/shared/fuzz';
+import { signalingLimits, signalingVersion } from '@quorate/shared/wire';
+import { type Attack, type AttackContext, oneOf, several } from './attack.js';
+import { exchange, oddHeaders } from './http-attacks.js';
+import {
+  enginePath,
+  frame,
+  type Packet,
+  PollingSession,
+  requestText,
+  type Session,
+  WebSocketSession,
+} from './transports.js';
+
+type Transport = 'websocket' | 'polling';
+
+const hello = `40{"version":${signalingVersion}}`;
+
+/** Names that mean something to socket.io, to EventEmitter, to Object, or to a tab. */
+const reservedNames = [
+  'error',
+  'connect',
+  'connect_error',
+  'connection',
+  'disconnect',
+  'disconnecting',
+  'newListener',
+  'removeListener',
+  'message',
+  'close',
+  'packet',
+  '__proto__',
+  'constructor',
+  'toString',
+  'notes',
+  'rollCall',
+  'refused',
+  'replaced',
+  '',
+  0,
+];
+
+/** A socket.io client that has completed the handshake. */
+class Client {
+  #nextId = 1;
+  readonly nodeId: string;
+
+  constructor(
+    readonly session: Session,
+    private readonly context: AttackContext,
+  ) {
+    this.nodeId = String(nextUint32(context.random)).padStart(26, 'f');
+  }
+
+  static async connect(context: AttackContext, transport: Transport): Promise<Client | undefined> {
+    const session = await (transport === 'polling' ? PollingSession : WebSocketSession).open(context.route);
+    if (session === undefined) return undefined;
+    const client = new Client(session, context);
+    await session.send(hello);
+    return (await client.#receive('40{')) === undefined ? undefined : client;
+  }
+
+  /** Sends an event, whose arguments are JSON text. Resolves to the acknowledgement, or to undefined if the session ends first. */
+  async request(event: string | number, ...args: readonly string[]): Promise<string | undefined> {
+    const id = this.#nextId++;
+    await this.session.send(`42${id}[${[JSON.stringify(event), ...args].join()}]`);
+    const answer = await this.#receive(`43${id}[`);
+    if (answer !== undefined)
+      this.context.count(`answer ${/"error":\{"code":"([^"]+)"/.exec(answer)?.[1] ?? 'ok'}`);
+    return answer;
+  }
+
+  /** Sends packets without waiting for answers. Resolves to whether the session survived them. */
+  async fire(packets: readonly Packet[]): Promise<boolean> {
+    await this.session.send(...packets);
+    return (await this.request('ping', '{}')) !== undefined;
+  }
+
+  async #receive(prefix: string): Promise<string | undefined> {
+    for (let packets = await this.session.receive(); packets; packets = await this.session.receive()) {
+      const found = packets.find((packet) => packet.startsWith(prefix));
+      if (found !== undefined || packets.includes('1')) return found;
+    }
+    return undefined;
+  }
+}
+
+type Room = { readonly code: string; readonly peer: string };
+
+function validRequests({ nodeId }: Client, { code, peer }: Room) {
+  const proof = { publicKey: '0'.repeat(64), signature: 'f'.repeat(128) };
+  return {
+    open: { name: 'eve', nodeId, proof },
+    join: { code, name: 'eve', nodeId, watch: false, known: true, proof },
+    signal: { to: peer, generation: 1, data: { kind: 'offer', sdp: 'v=0', list: [1, null] } },
+    leave: {},
+    ping: {},
+  };
+}
+
+/** Returns JSON text that is hard on whatever walks, copies or spreads it. */
+function extremeJson(random: RandomState): string {
+  const size = pick(random, [17, 200, 5000, 10_000]);
+  return oneOf(random, [
+    () => `${'['.repeat(3 * size)}${']'.repeat(3 * size)}`,
+    () => `${'{"a":'.repeat(size)}0${'}'.repeat(size)}`,
+    () => `[${'{},'.repeat(2 * size)}{}]`,
+    () => `[${'1e20,'.repeat(size)}1e999]`,
+    () => `"${'\\ud800'.repeat(size)}"`,
+    () => '{"__proto__":{"ok":true},"constructor":{"prototype":1},"toJSON":1,"toString":null}',
+    () => '{"_placeholder":true,"num":0}',
+    () => pick(random, ['null', '0', '""', '[]']),
+  ]);
+}
+
+function binaryEvent(random: RandomState, event: string, to: string): Packet[] {
+  const index = nextChance(random, 0.8) ? 0 : pick(random, ['0.5', '1', '-1', '"length"', '"__proto__"']);
+  const size = pick(random, [
+    0,
+    1,
+    1000,
+    signalingLimits.relayPacketBytesMax,
+    signalingLimits.relayPacketBytesMax + 1,
+  ]);
+  return [`451-["${event}","${to}",{"_placeholder":true,"num":${index}}]`, new Uint8Array(size)];
+}
+
+function oddPackets(random: RandomState, client: Client, room: Room): Packet[] {
+  const [event, request] = pick(random, Object.entries(validRequests(client, room)));
+  const encode = (text: string) => new TextEncoder().encode(text);
+  const type = () => `${pick(random, ['4', '4', '4', '0', '2', '3', '5', '6', 'b'])}${nextInt(random, 0, 7)}`;
+  const prefix = () =>
+    pick(random, ['', '1-', '0-', '10-', '1e0-', '/,', '/admin,', '/__proto__,', '7', '9'.repeat(400)]);
+  return oneOf<Packet[]>(random, [
+    () => [`${type()}${prefix()}${pick(random, ['', `["${event}"]`, '["error"]', extremeJson(random)])}`],
+    () => [
+      Buffer.from(
+        mutateBytes(random, encode(`421${JSON.stringify([event, request])}`), encode(hello)),
+      ).toString(),
+    ],
+    () =>
+      binaryEvent(random, pick(random, [event, 'error', 'relay']), room.peer).slice(nextInt(random, 0, 1)),
+    () => [`43${nextInt(random, 0, 9)}[${extremeJson(random)}]`],
+    () => [pick(random, ['', '4', '42', '41', '2', '2probe', '3', '5', '6', hello])],
+    () => [`42["ping","${'x'.repeat(signalingLimits.packetBytesMax)}"]`],
+    () => Array(nextInt(random, 30, 1000)).fill(`42${JSON.stringify([event, request])}`),
+  ]);
+}
+
+/** One step of an attack. Resolves to whether the session is still open. */
+type Step = (random: RandomState, client: Client, room: Room) => Promise<boolean>;
+
+const steps: Readonly<Record<string, Step>> = {
+  'reserved names': (random, client) => {
+    const args = pick(random, ['', '', ',null', `,${extremeJson(random)}`, ',0'.repeat(32_000)]);
+    const name = nextChance(random, 0.3) ? 'error' : pick(random, reservedNames);
+    return client.fire([`42${pick(random, ['', '0'])}[${JSON.stringify(name)}${args}]`]);
+  },
+  'mutated events': async (random, client, room) => {
+    const requests = validRequests(client, room);
+    const [event, request] = pick(random, Object.entries(requests));
+    const payload = nextChance(random, 0.3) ? request : mutateValue(random, request, requests);
+    return (await client.request(event, JSON.stringify(payload))) !== undefined;
+  },
+  'signals and relay': async (random, client, { peer }) => {
+    if (nextChance(random, 0.5)) return client.fire(binaryEvent(random, 'relay', peer));
+    const signal = `{"to":"${peer}","generation":1,"data":${extremeJson(random)}}`;
+    return (await client.request('signal', signal)) !== undefined;
+  },
+  'odd packets': (random, client, room) => client.fire(oddPackets(random, client, room)),
+};
+
+/** Opens a room with a second client, and lets `client` join it. */
+async function enterRoom(context: AttackContext, client: Client): Promise<Room | undefined> {
+  const peer = await Client.connect(context, 'websocket');
+  const opened = await peer?.request('open', JSON.stringify({ name: 'ann', nodeId: peer.nodeId }));
+  const code = /"ok":true,"code":"([^"]+)"/.exec(opened ?? '')?.[1];
+  if (peer === undefined || code === undefined) return undefined;
+  await client.request('join', JSON.stringify({ code, name: 'eve', nodeId: client.nodeId }));
+  return { code, peer: peer.nodeId };
+}
+
+function eventAttack(transport: Transport, step: Step): Attack {
+  return async (context) => {
+    const { random, count } = context;
+    const client = await Client.connect(context, transport);
+    if (client === undefined) return;
+    const entered = nextChance(random, 0.6) ? await enterRoom(context, client) : undefined;
+    const room = entered ?? { code: 'fuzz-room-10', peer: 'a'.repeat(26) };
+    for (let i = 0; i < 8; i++) {
+      count(`${transport} events ${entered ? 'in a room' : 'outside a room'}`);
+      if (!(await step(random, client, room))) return;
+    }
+    // An abandoned polling session has to time out.
+    if (nextChance(random, 0.8)) await client.session.send('1');
+  };
+}
+
+const oddFrames: Attack = async (context) => {
+  const { random } = context;
+  const session = await WebSocketSession.open(context.route);
+  if (session === undefined) return;
+  const auth = `{"version":${signalingVersion},"a":${extremeJson(random)}}`;
+  await session.send(pick(random, [hello, hello, `40${auth}`, `40${extremeJson(random)}`]));
+  const next = () =>
+    oneOf<Uint8Array>(random, [
+      () =>
+        frame(pick(random, [0x00, 0x01, 0x02, 0x80, 0x81, 0x82, 0x88, 0x89, 0x8a]), randomBytes(random, 130)),
+      () => frame(nextInt(random, 0, 0xff), '42["ping",{}]'),
+      () => Buffer.concat(Array(500).fill(frame(pick(random, [0x00, 0x89]), 'x'))),
+      () => Uint8Array.of(0x81, 0xff, ...randomBytes(random, 12)),
+    ]);
+  await session.connection.write(Buffer.concat(several(random, 1, 6, next)));
+  await session.receive();
+  if (nextChance(random, 0.5)) session.connection.reset();
+};
+
+/** Races polls, posts and upgrades of one session against each other. */
+const sessionRaces: Attack = async (context) => {
+  const { random, route } = context;
+  const session = await PollingSession.open(route);
+  if (session === undefined) return;
+  await session.send(hello);
+  const url = enginePath('polling', session.sid);
+  const raw = async (method: string, headers: readonly string[], body = '') => {
+    (await exchange(context, requestText(method, url, headers) + body)).reset();
+  };
+  const upgrade = async () => {
+    const packets = several(random, 1, 3, () =>
+      pick(random, ['2probe', '2probe', '5', '5', '1', '42["ping",{}]']),
+    );
+    const upgraded = await WebSocketSession.open(route, session.sid);
+    await upgraded?.send(...packets);
+    await upgraded?.receive();
+  };
+  const actions: (() => Promise<unknown>)[] = [
+    upgrade,
+    () => session.receive(),
+    // The answers are long enough to be compressed.
+    () => session.send(...Array<string>(20).fill('421["unknown"]')),
+    () => raw('GET', ['Host: localhost', `Accept-Encoding: ${pick(random, ['gzip', 'deflate'])}`]),
+    () => raw(pick(random, ['GET', 'POST', 'PUT', 'HEAD', 'OPTIONS']), oddHeaders(random)),
+    () => raw('POST', ['Host: localhost', 'Content-Length: 100'], '42["pi'),
+    () =>
+      raw(
+        'POST',
+        ['Host: localhost', 'Transfer-Encoding: chunked'],
+        `9000\r\n${'x'.repeat(0x9000)}\r\n`.repeat(3),
+      ),
+  ];
+  await Promise.race(several(random, 2, 4, () => oneOf(random, actions)));
+  await Promise.all([...several(random, 1, 3, () => oneOf(random, actions)), session.send('1')]);
+};
+
+export const socketAttacks: Readonly<Record<string, Attack>> = {
+  ...Object.fromEntries(
+    (['websocket', 'polling'] as const).flatMap((transport) =>
+      Object.entries(steps).map(([name, step]) => [
+        `${name} over ${transport}`,
+        eventAttack(transport, step),
+      ]),
+    ),
+  ),
+  'odd WebSocket frames': oddFrames,
+  'session races': sessionRaces,
+};

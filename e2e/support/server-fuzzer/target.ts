@@ -1,0 +1,94 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { cp, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import process from 'node:process';
+import { createInterface } from 'node:readline';
+import { root } from '../root.js';
+import { portOf } from '../server.js';
+import { volatileFiles } from './http-attacks.js';
+
+/** A leak on the heap ends the server long before it would with Node's default limit. */
+const heapMegabytes = 256;
+
+/** The real server process under attack, with its own copy of the built client. */
+export class Target {
+  /** Everything on stderr that is not a warning: logged errors, Node's own warnings, and the stack of a crash. */
+  readonly errors: string[] = [];
+  port = 0;
+
+  private constructor(
+    private readonly child: ChildProcess,
+    private readonly home: string,
+    readonly isSecure: boolean,
+    readonly stunPort: number,
+  ) {}
+
+  static async start({ isSecure }: { readonly isSecure: boolean }): Promise<Target> {
+    const home = await mkdtemp(path.join(tmpdir(), 'quorate-fuzz-'));
+    const staticDir = path.join(home, 'static');
+    await cp(path.join(root, 'client/dist'), staticDir, {
+      recursive: true,
+      filter: (file) => !file.endsWith('.map'),
+    });
+    for (const file of volatileFiles.map((name) => path.join(staticDir, name))) {
+      await mkdir(path.dirname(file), { recursive: true });
+      await writeFile(file, 'initial');
+    }
+    const stunPort = await freeUdpPort();
+    const args = [
+      `--max-old-space-size=${heapMegabytes}`,
+      path.join(root, 'signaling-server/dist/src/main.js'),
+      ...['--host', '127.0.0.1', '--port', '0', '--stun', `${stunPort}`, '--static', staticDir],
+      // Each attack claims its own address, so that the limits per address do not shield the handlers.
+      ...['--trust-proxy', 'loopback'],
+      ...(isSecure ? ['--https'] : []),
+    ];
+    const env = { ...process.env, HOME: home, USERPROFILE: home };
+    const child = spawn(process.execPath, args, { env, stdio: ['ignore', 'pipe', 'pipe'] });
+    const target = new Target(child, home, isSecure, stunPort);
+    createInterface(child.stderr).on('line', (line) => {
+      if (!line.startsWith('{"level":40,') && target.errors.length < 100)
+        target.errors.push(line.slice(0, 1000));
+    });
+    target.port = await portOf(child);
+    return target;
+  }
+
+  get staticDir(): string {
+    return path.join(this.home, 'static');
+  }
+
+  get url(): string {
+    return `${this.isSecure ? 'https' : 'http'}://127.0.0.1:${this.port}`;
+  }
+
+  get isRunning(): boolean {
+    return this.child.exitCode === null && this.child.signalCode === null;
+  }
+
+  /** Returns the number of open file descriptors, or 0 on a system without /proc. */
+  async openFiles(): Promise<number> {
+    const directory = `/proc/${this.child.pid}/fd`;
+    return existsSync(directory) ? (await readdir(directory)).length : 0;
+  }
+
+  async stop(): Promise<void> {
+    if (this.isRunning) {
+      this.child.kill('SIGKILL');
+      await once(this.child, 'exit');
+    }
+    await rm(this.home, { recursive: true, force: true });
+  }
+}
+
+async function freeUdpPort(): Promise<number> {
+  const socket = createSocket('udp4').bind(0, '127.0.0.1');
+  await once(socket, 'listening');
+  const { port } = socket.address();
+  await once(socket.close(), 'close');
+  return port;
+}
