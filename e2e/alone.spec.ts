@@ -35,7 +35,11 @@ test('the solo lab opens from a disk without a network, and an exercise is solve
   await page.getByLabel('Your name').pressSequentially('Zoe 12');
   await page.getByRole('button', { name: 'Begin', exact: true }).click();
   await expect(page.getByText('Zoe 12’s class')).toBeVisible();
-  await page.goto(`${file}?exercise=nobodyWins&moves=1.3.0`);
+  const moves: readonly string[] = beginningOf(exercises.nobodyWins, 'Zoe 12').exercise.moves.map(
+    ({ name }) => name,
+  );
+  const opening = solutions.nobodyWins.slice(0, -1).map((move) => moves.indexOf(move));
+  await page.goto(`${file}?exercise=nobodyWins&moves=${opening.join('.')}`);
   await goOn.click();
   await expect(page.getByText('Solved.')).toBeVisible();
   await page.reload();
@@ -51,9 +55,39 @@ test('the solo lab opens from a disk without a network, and an exercise is solve
     `quorate-${quorateVersion} nobodyWins ${moves} | ${name} | two of four |`;
   await page.getByLabel(/^Paste/).fill(`${answer('1.3.2.0', 'Zoe')} ${answer('1', 'Tom')}`);
   await expect(page.getByRole('row', { name: /Zoe/ }).getByText('solved', { exact: true })).toBeVisible();
-  await expect(page.getByRole('row', { name: /Tom/ }).getByText('not solved')).toBeVisible();
+  await expect(page.getByRole('row', { name: /Tom/ }).getByText('Could not be verified')).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phone.width);
   expect(errors).toEqual([]);
+});
+
+test('in a sandboxed frame, Copy falls back to the selection, and says so if that fails too', async ({
+  page,
+}) => {
+  const html = await readFile(new URL(file), 'utf8');
+  const moves: readonly string[] = beginningOf(exercises.nobodyWins, 'Zoe').exercise.moves.map(
+    ({ name }) => name,
+  );
+  const solved = solutions.nobodyWins.map((move) => moves.indexOf(move)).join('.');
+  const src = `https://quorate.test/?exercise=nobodyWins&name=Zoe&moves=${solved}`;
+  await page.route('https://quorate.test/**', (route) =>
+    route.fulfill({ contentType: 'text/html', body: html }),
+  );
+  await page.setContent(
+    `<textarea></textarea><iframe sandbox="allow-scripts" src="${src}" width="360" height="760"></iframe>`,
+  );
+  const frame = page.frameLocator('iframe');
+  await frame.getByText('For your teacher').click();
+  await frame.getByLabel(/^Why/).fill('two of four');
+  const line = `quorate-${quorateVersion} nobodyWins ${solved} | Zoe | two of four |`;
+  await expect(frame.getByLabel('The line to send')).toHaveValue(line);
+  await frame.getByRole('button', { name: 'Copy' }).click();
+  await expect(frame.getByRole('button', { name: 'Copied' })).toBeFocused();
+  await page.locator('textarea').press('ControlOrMeta+v');
+  await expect(page.locator('textarea')).toHaveValue(line);
+
+  await frame.locator('body').evaluate(() => Object.assign(document, { execCommand: () => false }));
+  await frame.getByRole('button', { name: /^Cop/ }).click();
+  await expect(frame.getByRole('alert')).toContainText('blocked copying');
 });
 
 test('where scripts are off, as in a preview of files, the page says so', async ({ browser }) => {
@@ -116,7 +150,7 @@ test('who is a node goes on where the address says, and is told that another ver
   page,
 }) => {
   await page.goto(`${file}?node=paxos&seed=1&given=no.no&v=9.9.9`);
-  await expect(page.getByRole('alert')).toContainText('version 9.9.9');
+  await expect(page.getByRole('alert')).toContainText('Quorate 9.9.9');
   await expect(page.getByRole('list', { name: '3 of 8' })).toBeVisible();
   await page.locator('.be-node-choices .button').first().click();
   await expect(page).toHaveURL(/given=no\.no\.[a-z]+&/);
@@ -139,7 +173,7 @@ test('free play goes on from a moment of its past, beside what had come of it, a
   await expect(page.getByRole('heading', { name: /nobody leads|asks for votes/ })).toBeVisible();
   await page.getByRole('button', { name: /Back$/ }).click();
   await page.getByRole('button', { name: /Back$/ }).click();
-  await expect(page).toHaveURL(/~0:0@/);
+  await expect(page).toHaveURL(/~0@/);
   await page.reload();
   const goOn = page.getByRole('button', { name: 'Go on from here' });
   await expect(goOn).toBeEnabled();
@@ -158,10 +192,9 @@ test('an address that was cut short says what to do, above a page that can be us
   await page.goto(`${file}?free=3#stage~AQAAAXZ9T01OwkAYXXgH`);
   await expect(page.getByRole('alert')).toContainText('Copy all of it once more');
   await expect(page.getByRole('button', { name: /^Start/ })).toBeVisible();
-  // Of five letters, the last is none of Base64.
   for (const address of ['?name=Zoe#~~AQAAAXZ9', '?name=Tom#~~AQAAA']) {
     await page.goto(`${file}${address}`);
-    await expect(page.getByRole('alert')).toContainText('ask your teacher for the file');
+    await expect(page.getByRole('alert')).toContainText('Quorate no longer opens');
     await expect(page.locator('.exercise-moves')).toBeVisible();
   }
 });
@@ -192,6 +225,8 @@ test('it shows a run that is over, saves it and opens it again; a file with a ba
   await page.goto(`${file}?recorded`);
   await open(saved);
   await expect(page.getByRole('alert')).toContainText('expect old is up');
+  await open('<!doctype html><script id="taken-home"></script>');
+  await expect(page.getByText(/is a web page, not a recording/)).toBeVisible();
   await open(saved.replace('"type":"started"', '"type":"begun"').replace('"node"', '"mode"'));
   await expect(page.getByText(/^Line \d+ can’t be read/)).toBeVisible();
   await expect(page.getByRole('heading', { name: /has crashed, and nobody leads/ })).toBeVisible();

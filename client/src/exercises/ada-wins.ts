@@ -1,5 +1,5 @@
 import type { Exercise, Verdict } from './exercise.js';
-import { begun } from './in-class.js';
+import { addFaults, begun } from './in-class.js';
 import { leaderless, losesPatience, nextElection } from './leaderless.js';
 
 /** The first to lose patience does so in so many ms. */
@@ -25,9 +25,7 @@ export const adaWins: Exercise = {
       name: 'slowRival',
       passesMs: 0,
       play: (lesson, [, rival]) =>
-        lesson.answer(
-          lesson.host.quorate.faults.add({ kind: 'delay', from: rival?.id ?? '', to: '*', ms: slowMs }),
-        ),
+        addFaults(lesson, [{ kind: 'delay', from: rival?.id ?? '', to: '*', ms: slowMs }]),
     },
     { name: 'goOn', passesMs: 400, play: () => begun(Promise.resolve()) },
   ],

@@ -1,51 +1,89 @@
 import { quorateVersion } from '@quorate/shared/core';
-import { expect, test } from 'vitest';
-import { type Answer, readAnswers, writeAnswer } from './answers.js';
+import { describe, expect, test } from 'vitest';
+import { type Answer, type AnswerLine, linesMax, nameKey, readAnswers, writeAnswer } from './answers.js';
 
 const answer: Answer = { exercise: 'lostWord', moves: [0, 1, 3, 2], name: 'Minji', why: 'Only she had it.' };
+const mark = `quorate-${quorateVersion}`;
+const read = (pasted: string) => readAnswers(pasted).lines;
 
-test('what is handed in is read from whatever was pasted around it', () => {
-  const mail = `Dear Ms Kim,\r\n> ${writeAnswer(answer)}\r\nBye\n${writeAnswer(answer)}`;
-  expect(readAnswers(mail)).toEqual({ answers: [answer], unread: [] });
-  // Two of one name may both be there.
+/** Returns everything that decides a line's verdict. */
+const graded = (line: AnswerLine) =>
+  'problem' in line ? line.problem : [line.exercise, line.moves, nameKey(line.name)];
+
+test('reads each distinct answer once, and ignores the text around it', () => {
+  const mail = `Dear Ms Kim,\r\n> ${writeAnswer(answer)}\r\nMinji | CS | Seoul\n${writeAnswer(answer)}`;
+  expect(readAnswers(mail)).toEqual({ lines: [answer], omitted: 0 });
   const other = { ...answer, why: '새 리더의 로그가 기준이라서' };
-  expect(readAnswers(`${writeAnswer(answer)}\n${writeAnswer(other)}`).answers).toEqual([answer, other]);
+  expect(read(`${writeAnswer(answer)}\n${writeAnswer(other)}`)).toEqual([answer, other]);
 });
 
-test('a mail program may break the line anywhere between words', () => {
-  const broken = writeAnswer(answer).replaceAll(' ', '\n> ');
-  expect(readAnswers(broken)).toEqual({ answers: [answer], unread: [] });
+test('a name or reason cannot add a field or another answer', () => {
+  const odd = { ...answer, name: ' a|b｜c ', why: 'first\nsecond | third' };
+  expect(read(writeAnswer(odd))).toEqual([{ ...answer, name: 'a b c', why: 'first second third' }]);
+  for (const why of [writeAnswer(answer), 'Quorate – 1', 'quorate-quorate-1', 'quorate|-1'])
+    expect(read(writeAnswer({ ...answer, why })).map(graded)).toEqual([graded(answer)]);
 });
 
-test('no name and no reason breaks the line', () => {
-  const odd = { ...answer, name: ' a|b ', why: 'first\nsecond | third' };
-  expect(readAnswers(writeAnswer(odd)).answers).toEqual([
-    { ...answer, name: 'a b', why: 'first second third' },
-  ]);
-});
-
-test('a line without its end takes nobody else’s, and a reason can hold no line of its own', () => {
+describe.each(['김민지', "Anne-Marie O'Brien", 'Tomás  Ruiz'])('the line of %s', (name) => {
+  const line = writeAnswer({ ...answer, name });
+  const expected = graded({ ...answer, name });
   const other = { ...answer, name: 'Jun' };
-  const cut = writeAnswer(answer).slice(0, -2);
-  expect(readAnswers(`${cut}\nBye\n${writeAnswer(other)}`).answers).toEqual([answer, other]);
-  const { answers, unread } = readAnswers(writeAnswer({ ...answer, why: writeAnswer(other) }));
-  expect([answers.length, unread]).toEqual([1, []]);
+
+  test.each<[string, string]>([
+    ['decomposed', line.normalize('NFD')],
+    ['given smart punctuation', line.replaceAll("'", '’').replaceAll('-', '–')],
+    ['capitalised', line.replace('q', 'Q')],
+    ['stripped of spaces', line.replaceAll(' ', '')],
+    ['given other spaces', line.replaceAll(' ', '\u00a0 \u200b').replaceAll('.', '. ')],
+    ['given full-width bars', line.replaceAll('|', '｜')],
+    ['escaped for Markdown', line.replace(/[|.-]/g, '\\$&')],
+    ['prefixed by a messenger', `[민지] [오후 3:01] ${line}`],
+    ['put in quotes', `“${line}”`],
+  ])('is still read when %s', (_how, damaged) => {
+    expect(read(damaged).map(graded)).toEqual([expected]);
+  });
+
+  test.each(['\n', '\r\n> > '])('is still read when wrapped anywhere with %j', (wrap) => {
+    for (let at = 1; at < line.length; at += 1)
+      expect(read(line.slice(0, at) + wrap + line.slice(at)).map(graded), `at ${at}`).toEqual([expected]);
+  });
+
+  test('is read or reported as damaged when its end is cut off, and spares the next line', () => {
+    for (let at = 'quorate-0'.length; at < line.length; at += 1) {
+      const lines = read(`${line.slice(0, at)}\nBye\n${writeAnswer(other)}`).map(graded);
+      const hasName = line.slice(0, at).split('|').length > 2;
+      expect(lines, `at ${at}`).toEqual([hasName ? expected : 'damaged', graded(other)]);
+    }
+  });
+
+  test('is reported as damaged when its start is cut off', () => {
+    for (let at = 1; at < line.indexOf(' |'); at += 1) {
+      const lines = read(`${writeAnswer(other)}\n${line.slice(at)}`);
+      expect(lines.map(graded), `at ${at}`).toEqual([graded(other), 'damaged']);
+      expect(nameKey(lines[1]?.name ?? '')).toBe(nameKey(name));
+    }
+  });
 });
 
-test('whose line is no answer is named with the reason, and nobody can fill the page', () => {
-  const mark = `quorate-${quorateVersion}`;
-  for (const [bad = '', because, name = 'a'] of [
-    [`${mark} constructor 0 | a | b |`, 'otherTask'],
-    [`${mark} lostWord 9 | a | b |`, 'damaged'],
-    [`${mark} lostWord 0..1 | a | b |`, 'damaged'],
-    [`${mark} lostWord 0 | a`, 'damaged'],
-    [`${mark} lostWord 0`, 'damaged', ''],
-    [`${mark} lostWord ${'0.'.repeat(60)}0 | a | b |`, 'damaged'],
-    ['quorate-1 lostWord 0 | a | b |', 'otherVersion'],
-    ['quorate-9.9.9 lostWord 0 | a | b |', 'otherVersion'],
-  ])
-    expect(readAnswers(bad), bad).toMatchObject({ answers: [], unread: [{ name, because }] });
-  const many = Array.from({ length: 2_000 }, (_, i) => writeAnswer({ ...answer, name: `${i}` }));
-  const { answers, unread } = readAnswers(many.join('\n'));
-  expect([answers.length, unread.length, unread[0]?.because]).toEqual([500, 500, 'tooMany']);
+test.each([
+  [`${mark} constructor 0 | a | b |`, 'damaged'],
+  [`${mark} lostWord 9 | a | b |`, 'damaged'],
+  [`${mark} lostWord 0..1 | a | b |`, 'damaged'],
+  [`${mark} lostWord ${'0.'.repeat(60)}0 | a | b |`, 'damaged'],
+  [`${mark} home-1x2y-3z AQAAAXZ9 | a | b |`, 'homework'],
+  ['quorate-home-1 AQAAAXZ9 | a | b |', 'homework'],
+  ['quorate-1 lostWord 0 | a | b |', 'otherVersion'],
+  ['quorate-9.9.9 lostWord 0 | a | b |', 'otherVersion'],
+  [`${mark}1 lostWord 0 | a | b |`, 'otherVersion'],
+])('reports %s as %s', (line, problem) => {
+  expect(read(line)).toEqual([{ problem, name: 'a', excerpt: line.slice(0, 80) }]);
+});
+
+test('keeps students’ lines behind any number of scraps, and counts what it leaves out', () => {
+  const scraps = Array.from({ length: 5_000 }, (_, i) => `quorate-1 ${i}`);
+  const { lines, omitted } = readAnswers(
+    [...scraps, `${mark} lostWord 0.1 | Jun`, writeAnswer(answer)].join('\n'),
+  );
+  expect(lines.slice(-2)).toMatchObject([{ problem: 'damaged', name: 'Jun' }, answer]);
+  expect([lines.length, lines.length + omitted]).toEqual([linesMax, scraps.length + 2]);
 });

@@ -1,34 +1,133 @@
-import { readLines, type Unread, writeLine } from '../course/answer-lines.js';
+import { quorateVersion } from '@quorate/shared/core';
 import { type ExerciseName, exerciseNames, exercises } from './all.js';
 
-/** What somebody has solved at home, and why it worked, in their words. */
+/** A student's solution to an exercise, with their explanation of why it worked. */
 export type Answer = {
   readonly exercise: ExerciseName;
-  /** What was done, by the numbers of the moves. */
+  /** The indexes of the moves that were made. */
   readonly moves: readonly number[];
   readonly name: string;
   readonly why: string;
 };
 
-/** More moves than that solve nothing that fewer would not. */
-export const movesMax = 50;
+/** A pasted line that cannot be replayed. */
+export type UnreadableLine = {
+  readonly problem: 'damaged' | 'homework' | 'otherVersion';
+  /** Empty if the name was lost. */
+  readonly name: string;
+  /** The start of the line, by which a teacher can find it in the pasted text. */
+  readonly excerpt: string;
+};
 
-/** An answer as one line of text. */
+export type AnswerLine = Answer | UnreadableLine;
+
+/** Maximum number of moves in an attempt. It also bounds the work of replaying one line. */
+export const movesMax = 50;
+/** Maximum number of lines returned for one paste. */
+export const linesMax = 1_000;
+const nameLengthMax = 60;
+const whyLengthMax = 400;
+const excerptLengthMax = 80;
+
+/** What mail programs and messengers insert when they wrap, quote or escape text. */
+const filler = String.raw`[\s>\\\p{Cf}]`;
+/** The `quorate-` that starts a line, even if it was wrapped, capitalised or given a typographic dash. */
+const marker = new RegExp(
+  [...'quorate', String.raw`[\p{Pd}−]`, String.raw`(?=\d|home-)`].join(`${filler}*`),
+  'giu',
+);
+const fillers = new RegExp(filler, 'gu');
+const separator = /[|｜¦│]/g;
+/** The rest of a line whose marker was lost: the last move, then the name between separators. */
+const headless = /\d\s*\|([^|]*)\|/;
+
+/** Formats an answer as one line: `quorate-VERSION EXERCISE MOVES | NAME | WHY |`. */
 export function writeAnswer({ exercise, moves, name, why }: Answer): string {
-  return writeLine({ task: exercise, done: moves.join('.'), name, why });
+  return `quorate-${quorateVersion} ${exercise} ${moves.join('.')} | ${nameOf(name)} | ${plain(why, whyLengthMax)} |`;
 }
 
-/** All answers in what a teacher has pasted, each once, and whose could not be read. */
+/**
+ * Returns the distinct answer lines in untrusted pasted text, in their order, and ignores the text around them. Beyond `linesMax`, the lines least likely
+ * to be a student's are left out, and `omitted` counts them.
+ */
 export function readAnswers(pasted: string): {
-  readonly answers: readonly Answer[];
-  readonly unread: readonly Unread[];
+  readonly lines: readonly AnswerLine[];
+  readonly omitted: number;
 } {
-  return readLines(pasted, ({ task, done, name, why }) => {
-    const exercise = exerciseNames.find((each) => each === task);
-    if (exercise === undefined) return 'otherTask';
-    const moves = done.split('.').map(Number);
-    const isMove = (move: number): boolean => exercises[exercise].moves[move] !== undefined;
-    const isDone = /^\d(?:\.\d)*$/.test(done) && moves.length <= movesMax && moves.every(isMove);
-    return isDone ? { exercise, moves, name, why } : 'damaged';
+  const [before = '', ...segments] = pasted
+    .replace(/\r\n?/g, '\n')
+    .replace(/\n[> \t]+/g, '\n')
+    .replace(separator, '|')
+    .split(marker);
+  const found = [...headlessLines(before), ...segments.flatMap(readSegment)];
+  const distinct = [...new Map(found.map((line) => [JSON.stringify(line), line])).values()];
+  const kept = new Set(distinct.toSorted((a, b) => rank(a) - rank(b)).slice(0, linesMax));
+  return { lines: distinct.filter((line) => kept.has(line)), omitted: distinct.length - kept.size };
+}
+
+function rank(line: AnswerLine): number {
+  if (!('problem' in line)) return line.moves.length;
+  return movesMax + (line.name === '' ? 2 : 1);
+}
+
+/** Reads the text from one marker to the next. */
+function readSegment(text: string): readonly AnswerLine[] {
+  const [head = '', name = '', reason, ...rest] = text.split('|');
+  const why = rest.length === 0 ? firstLine(reason ?? '') : (reason ?? '');
+  const solution = reason === undefined || nameOf(name) === '' ? 'damaged' : readHead(head);
+  const line =
+    typeof solution === 'string'
+      ? { problem: solution, name: nameOf(firstLine(name)), excerpt: excerptOf(`quorate-${text}`) }
+      : { ...solution, name: nameOf(name), why: plain(why, whyLengthMax) };
+  return [line, ...headlessLines(rest.join('|'))];
+}
+
+/** Reads `VERSION EXERCISE MOVES`. Digits and letters alternate, so it needs no spaces. */
+function readHead(head: string): Pick<Answer, 'exercise' | 'moves'> | UnreadableLine['problem'] {
+  const compact = head.normalize('NFKC').replace(fillers, '').toLowerCase();
+  if (/^[\d.]*home-/.test(compact)) return 'homework';
+  // Early builds wrote `1` for their version.
+  const version = /^(?:\d+\.\d+\.\d+|1(?=[a-z]))/.exec(compact)?.[0];
+  if (!compact.startsWith(quorateVersion) || (version?.length ?? 0) > quorateVersion.length)
+    return version === undefined ? 'damaged' : 'otherVersion';
+  const [, task, done = ''] = /^([a-z]+)(\d(?:\.\d)*)$/.exec(compact.slice(quorateVersion.length)) ?? [];
+  const exercise = exerciseNames.find((name) => name.toLowerCase() === task);
+  const moves = done.split('.').map(Number);
+  if (exercise === undefined || moves.length > movesMax) return 'damaged';
+  return moves.every((move) => move < exercises[exercise].moves.length) ? { exercise, moves } : 'damaged';
+}
+
+function headlessLines(text: string): readonly UnreadableLine[] {
+  return text.split('\n').flatMap((line) => {
+    const name = headless.exec(line)?.[1];
+    return name === undefined ? [] : [{ problem: 'damaged', name: nameOf(name), excerpt: excerptOf(line) }];
   });
+}
+
+function firstLine(text: string): string {
+  return text.trim().split('\n', 1)[0] ?? '';
+}
+
+function excerptOf(text: string): string {
+  return firstLine(text).slice(0, excerptLengthMax);
+}
+
+/** Returns a name as it appears in answers and links. */
+export function nameOf(typed: string): string {
+  return plain(typed.normalize('NFC'), nameLengthMax);
+}
+
+/** Reduces a name to its letters and digits, which survive wrapping, smart punctuation and Unicode normalisation. */
+export function nameKey(name: string): string {
+  return name.normalize('NFKD').replace(/[^\p{L}\p{N}]/gu, '');
+}
+
+/** Returns the text on one line, without anything that would start another field or answer. */
+function plain(text: string, lengthMax: number): string {
+  return text
+    .replace(separator, ' ')
+    .replace(marker, 'quorate ')
+    .replace(/\s+/g, ' ')
+    .trim()
+    .slice(0, lengthMax);
 }

@@ -51,3 +51,20 @@ test('everybody has a class of their own, and always the same', () => {
   expect(beginningFor('Minji')).toBe(beginningFor('Minji'));
   expect(new Set(['Minji', 'Tom', 'Zoe', '하준'].map(beginningFor)).size).toBe(4);
 });
+
+test.each([
+  ['savePizza', 'cutOne'],
+  ['rescueRed', 'cutOff'],
+  ['lostWord', 'cutOff'],
+  ['oldNews', 'slowClock'],
+  ['adaWins', 'slowRival'],
+  ['nobodyWins', 'crossed'],
+] as const)('in %s, repeating %s adds no further faults', async (name, move) => {
+  const attempt = await Attempt.begin(beginningOf(exercises[name], 'S0'));
+  const index = attempt.exercise.moves.findIndex((each) => each.name === move);
+  await attempt.replay([index]);
+  const faults = attempt.lesson.host.room.runInView?.faults;
+  await attempt.replay([index]);
+  expect(faults).not.toHaveLength(0);
+  expect(attempt.lesson.host.room.runInView?.faults).toEqual(faults);
+});

@@ -1,3 +1,4 @@
+import type { FaultInput } from '@quorate/shared/faults';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { StartOptions } from '../api/types.js';
 import type { VirtualClass } from '../solo/virtual-class.js';
@@ -103,6 +104,15 @@ export function apart({ tabs }: VirtualClass, among: readonly VirtualTab[]) {
 
 /** Nobody hears this tab any more, and it hears nobody. */
 export async function cutOff(lesson: VirtualClass, tab: VirtualTab | undefined): Promise<void> {
-  for (const cut of tab === undefined ? [] : apart(lesson, [tab]))
-    await lesson.answer(lesson.host.quorate.faults.add(cut));
+  await addFaults(lesson, tab === undefined ? [] : apart(lesson, [tab]));
+}
+
+/** Adds the faults unless all of them are already active, so that repeating a move cannot reach the room's limit on faults. */
+export async function addFaults(lesson: VirtualClass, faults: readonly FaultInput[]): Promise<void> {
+  const { room, quorate } = lesson.host;
+  const active = room.runInView?.faults.map(({ fault }) => fault) ?? [];
+  const isActive = (fault: FaultInput): boolean =>
+    active.some((other) => Object.entries(fault).every(([key, value]) => Reflect.get(other, key) === value));
+  if (faults.every(isActive)) return;
+  for (const fault of faults) await lesson.answer(quorate.faults.add(fault));
 }

@@ -1,10 +1,10 @@
 import { nextFloat, nextUint32, type RandomState, seedRandom } from '@quorate/shared/core';
 import { type VirtualClass, virtualClass } from '../solo/virtual-class.js';
+import { nameKey } from './answers.js';
 import type { Exercise } from './exercise.js';
 
-export { nameOf } from '../course/answer-lines.js';
 export { type ExerciseName, exerciseNames, exercises } from './all.js';
-export { type Answer, movesMax, readAnswers, writeAnswer } from './answers.js';
+export { type Answer, movesMax, nameOf, readAnswers, writeAnswer } from './answers.js';
 export { Attempt } from './attempt.js';
 export type { Exercise, Verdict } from './exercise.js';
 
@@ -20,7 +20,7 @@ export type Beginning = { readonly exercise: Exercise; readonly lesson: VirtualC
  * stand. So the numbers that solve it for one rarely do so for another.
  */
 export function beginningOf(exercise: Exercise, name: string): Beginning {
-  const chance = seedRandom(seed, name);
+  const chance = seedRandom(seed, nameKey(name));
   const names = [teacher, ...shuffled(chance, students)];
   const lesson = virtualClass(exercise.tabs, nextUint32(chance), { names, isFast: true });
   return { exercise: { ...exercise, moves: shuffled(chance, exercise.moves) }, lesson };

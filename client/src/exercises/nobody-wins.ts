@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { VirtualClass } from '../solo/virtual-class.js';
 import type { Exercise } from './exercise.js';
-import { begun, isUp } from './in-class.js';
+import { addFaults, begun, isUp } from './in-class.js';
 import { leaderless, losesPatience, nextElection } from './leaderless.js';
 
 /** The first to lose patience does so in so many ms: two elections fit in. */
@@ -23,20 +23,11 @@ export const nobodyWins: Exercise = {
     {
       name: 'crossed',
       passesMs: 0,
-      play: async (lesson, [a, b, c, d]) => {
-        for (const [from, to] of [
-          [a, c],
-          [b, d],
-        ])
-          await lesson.answer(
-            lesson.host.quorate.faults.add({
-              kind: 'delay',
-              from: from?.id ?? '',
-              to: to?.id ?? '',
-              ms: slowMs,
-            }),
-          );
-      },
+      play: (lesson, [a, b, c, d]) =>
+        addFaults(lesson, [
+          { kind: 'delay', from: a?.id ?? '', to: c?.id ?? '', ms: slowMs },
+          { kind: 'delay', from: b?.id ?? '', to: d?.id ?? '', ms: slowMs },
+        ]),
     },
     { name: 'goOn', passesMs: 200, play: () => begun(Promise.resolve()) },
   ],

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { Exercise, Verdict } from './exercise.js';
-import { begun, cutOff, lastTurn, leaderFirst, start } from './in-class.js';
+import { addFaults, begun, cutOff, lastTurn, leaderFirst, start } from './in-class.js';
 
 const path = '/lunch';
 const [before, after] = ['pizza', 'bulgogi'];
@@ -25,9 +25,7 @@ export const oldNews: Exercise = {
       name: 'slowClock',
       passesMs: 0,
       play: (lesson, [leader]) =>
-        lesson.answer(
-          lesson.host.quorate.faults.add({ kind: 'clock', node: leader?.id ?? '', rate: slowRate }),
-        ),
+        addFaults(lesson, [{ kind: 'clock', node: leader?.id ?? '', rate: slowRate }]),
     },
     {
       name: 'cutOff',

@@ -1,18 +1,9 @@
 import { signal } from '@preact/signals';
-import type { Unread } from '../course/answer-lines.js';
-import {
-  type Answer,
-  Attempt,
-  beginningOf,
-  exerciseNames,
-  exercises,
-  movesMax,
-  readAnswers,
-  writeAnswer,
-} from '../exercises/index.js';
+import { Attempt, beginningOf, exerciseNames, exercises, movesMax, writeAnswer } from '../exercises/index.js';
 import { runStrings } from '../strings/index.js';
-import type { ExerciseLab, Exercising, HandedIn } from '../views/index.js';
+import type { ExerciseLab, Exercising } from '../views/index.js';
 import { alonePages, type ExerciseAddress, exerciseSearch, load, tabsInClass } from './alone-address.js';
+import { Grader } from './grader.js';
 import { inRealTime } from './in-real-time.js';
 import { signed } from './made-by.js';
 import { browserPage } from './page.js';
@@ -22,11 +13,7 @@ import { SoloApp } from './solo-app.js';
 /** A class of one's own with something to bring about. Its address holds the moment. */
 export class ExerciseApp extends SoloApp {
   readonly #exercise = signal<Exercising | null>(null);
-  readonly #unread = signal<readonly Unread[]>([]);
-  readonly #answers = signal<readonly HandedIn[] | null>(null);
-  /** What those moves come to that somebody has handed in, by their address. */
-  readonly #played = new Map<string, boolean>();
-  #read: readonly Answer[] = [];
+  readonly #grader = new Grader();
   #attempt: Attempt | null = null;
   #address: ExerciseAddress;
   override readonly lab: ExerciseLab;
@@ -53,15 +40,8 @@ export class ExerciseApp extends SoloApp {
       },
       again: () => this.#go({ ...this.#address, moves: [], tries: this.#address.tries + 1 }),
       handIn: (why) => writeAnswer({ ...this.#address, why }),
-      answers: this.#answers,
-      unread: this.#unread,
-      readAnswers: (pasted) => {
-        const { answers, unread } = readAnswers(pasted);
-        this.#unread.value = unread;
-        this.#read = answers;
-        this.#tellAnswers();
-        this.#playAnswers(answers).catch((cause: unknown) => this.#fail(cause));
-      },
+      answers: address.isReading ? this.#grader.table : null,
+      readAnswers: (pasted) => this.#grader.grade(pasted),
     };
   }
 
@@ -74,33 +54,9 @@ export class ExerciseApp extends SoloApp {
       this.#attempt = await Attempt.begin(beginning);
       await this.#attempt.replay(address.moves);
     });
-    if (address.isReading) this.#answers.value = [];
     // The browser may have known the name.
-    else history.replaceState(null, '', signed(exerciseSearch(address)));
+    if (!address.isReading) history.replaceState(null, '', signed(exerciseSearch(address)));
     this.#show(false);
-  }
-
-  #tellAnswers(): void {
-    this.#answers.value = this.#read.map((answer) => {
-      const { name, why, exercise } = answer;
-      const address = exerciseSearch({ ...answer, tries: 1 });
-      return { name, why, exercise, address, isSolved: this.#played.get(address) ?? null };
-    });
-  }
-
-  /** Believes nobody: plays what each has done. */
-  async #playAnswers(answers: readonly Answer[]): Promise<void> {
-    for (const answer of answers) {
-      const address = exerciseSearch({ ...answer, tries: 1 });
-      if (this.#played.has(address)) continue;
-      // Others were pasted meanwhile.
-      if (this.#read !== answers) return;
-      const attempt = await Attempt.begin(beginningOf(exercises[answer.exercise], answer.name));
-      this.#played.set(address, (await attempt.replay(answer.moves)).is === 'solved');
-      this.#tellAnswers();
-      // The page has its turn.
-      await new Promise((resolve) => setTimeout(resolve));
-    }
   }
 
   async #press(move: number): Promise<void> {
@@ -109,11 +65,15 @@ export class ExerciseApp extends SoloApp {
       return;
     if (attempt.moves.length >= movesMax) throw new Error(runStrings.peek().exercises.tooLong);
     this.#show(true);
-    await this.#passTo(await attempt.press(move));
-    await attempt.settle();
-    this.#address = { ...this.#address, moves: attempt.moves };
+    try {
+      await this.#passTo(await attempt.press(move));
+      await attempt.settle();
+    } finally {
+      // After a failure, too: Undo must remove this move and not the one before it.
+      this.#address = { ...this.#address, moves: attempt.moves };
+      this.#show(false);
+    }
     history.replaceState(null, '', signed(exerciseSearch(this.#address)));
-    this.#show(false);
   }
 
   /** Lets the class's time pass as real time does, until its clock shows this, and not a moment longer. */
@@ -151,14 +111,5 @@ export class ExerciseApp extends SoloApp {
   /** The class begins anew, and comes to the moment that the address holds. */
   #go(address: ExerciseAddress): Promise<void> {
     return load(exerciseSearch(address));
-  }
-
-  #fail(cause: unknown): void {
-    console.error(cause);
-    this.problem.value = {
-      code: 'internal',
-      message: cause instanceof Error ? cause.message : String(cause),
-    };
-    this.page.value = 'error';
   }
 }

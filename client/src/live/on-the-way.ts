@@ -1,5 +1,6 @@
 import type { OnTheWay } from '../course/branches.js';
 import { runStrings } from '../strings/index.js';
+import { nextTurn } from './next-turn.js';
 
 /** So long a class works before the page has its turn: to draw takes from the time that somebody waits. */
 const turnEveryMs = 200;
@@ -20,7 +21,7 @@ export function showingTheWay(page: Element): OnTheWay {
     if (nowMs - way.turnMs < turnEveryMs) return undefined;
     if (nowMs - way.begunMs > shownAfterMs) way.bar ??= barIn(page);
     if (way.bar !== null) way.bar.progress.value = share;
-    await turn();
+    await nextTurn();
     way.turnMs = performance.now();
     return way.bar?.isStopped() === true ? 'stop' : undefined;
   };
@@ -43,16 +44,4 @@ function barIn(page: Element): Bar {
   element.append(label, stop);
   page.append(element);
   return { element, progress, isStopped: () => stop.disabled };
-}
-
-/** By a message: timers of a hidden tab wait a second each. */
-function turn(): Promise<void> {
-  const { port1, port2 } = new MessageChannel();
-  return new Promise((resolve) => {
-    port2.onmessage = () => {
-      port2.close();
-      resolve();
-    };
-    port1.postMessage(null);
-  });
 }

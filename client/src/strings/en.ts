@@ -31,6 +31,7 @@ export const en = {
     crashed: 'This tab’s node has crashed.',
     ms: (ms: number) => (ms >= 1000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.round(ms)} ms`),
     copied: 'Copied',
+    notCopied: 'The browser blocked copying. Select the text above and copy it yourself.',
   },
 
   front: {

@@ -28,14 +28,16 @@ export const exercisesEn = {
   hint: 'Hint',
   save: 'Save offline copy',
   saveTitle: 'One file, which opens on any computer, without a network',
-  unread: {
-    damaged: (_version: string): string => 'A part of this line is missing. Ask for it again.',
-    otherTask: (_version: string): string =>
-      'This line is not for one of the exercises. Homework set from a live run is no longer supported.',
-    otherVersion: (version: string): string =>
-      `Version ${version} of Quorate wrote this. Read it with that one.`,
-    tooMany: (_version: string): string => 'These are too many at once. Paste the rest by itself.',
+  problems: {
+    damaged: 'This line is incomplete or damaged. Ask for it again.',
+    mismatch: 'Could not be verified. The line may have been damaged in transit: ask for it again.',
+    error: 'Quorate failed to replay this line. Ask for a shorter solution.',
+    homework: 'This answers homework set from a live run. Check it in the homework file that you saved.',
+    otherVersion: 'Another version of Quorate wrote this line. Check it with that version.',
   },
+  omitted: (count: number) =>
+    `Too many lines: ${count} ${count === 1 ? 'is' : 'are'} not shown. Paste the text in smaller parts.`,
+  line: 'The line to send to your teacher',
   tooLong: 'That is enough. Begin again.',
   isGone: 'The page can’t be loaded any more: the laptop that it came from has left. Open your offline copy.',
   handIn: 'For your teacher',
@@ -52,9 +54,8 @@ export const exercisesEn = {
   answers: 'What your class has solved',
   answersTitle: 'For teachers: all answers in one table',
   paste: 'Paste what they have sent you, all of it at once:',
-  columns: ['Name', 'Exercise', '', 'Why it worked'],
+  columns: ['Name', 'Exercise', 'Result', 'Why it worked'],
   isSolved: 'solved',
-  isNotSolved: 'not solved',
   freePlay: 'Free play',
   ownClass: 'A class of your own',
   ownClassText: 'Nobody else is needed: all other tabs do what you press here.',

@@ -30,6 +30,7 @@ export const ko: Strings = {
     crashed: '이 탭의 노드가 꺼졌습니다.',
     ms: (ms) => (ms >= 1000 ? `${(ms / 1000).toFixed(1)}초` : `${Math.round(ms)}ms`),
     copied: '복사했습니다',
+    notCopied: '브라우저가 복사를 차단했습니다. 위의 내용을 선택해서 직접 복사하세요.',
   },
 
   front: {

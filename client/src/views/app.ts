@@ -63,22 +63,17 @@ export type Exercising = {
   readonly tries: number;
 };
 
-/** What somebody has solved. `address`: where to see it again. */
-export type HandedIn = {
-  readonly exercise: string;
-  readonly name: string;
-  readonly why: string;
-  readonly address: string;
-  /** Whether these moves solve it; null while that is not known. */
-  readonly isSolved: boolean | null;
-};
+/** The result of replaying an answer. `mismatch`: its moves do not solve the exercise. `error`: the replay threw. */
+export type Grade = 'pending' | 'solved' | 'mismatch' | 'error';
 
-/** A line that was pasted, and is no answer for this page: whose, why, and which version has written it. */
-type Unread = {
-  readonly name: string;
-  readonly because: 'damaged' | 'otherTask' | 'otherVersion' | 'tooMany';
-  readonly version: string;
-};
+/** A pasted line: an answer with a link to its replay, or the reason why it cannot be read. */
+export type AnswerRow = { readonly name: string } & (
+  | { readonly exercise: string; readonly why: string; readonly link: string; readonly grade: Grade }
+  | { readonly problem: 'damaged' | 'homework' | 'otherVersion'; readonly excerpt: string }
+);
+
+/** `omitted` counts the lines that exceeded the limit for one paste. */
+export type AnswerTable = { readonly rows: readonly AnswerRow[]; readonly omitted: number };
 
 /** A class of one's own, where everybody else does what is pressed here. */
 export type SoloLab = ExerciseLab | FreeLab;
@@ -122,11 +117,10 @@ export interface AnswersDesk {
   playAs(name: string): Promise<void>;
   /** What was done, as a line of text for a teacher. */
   handIn(why: string): string;
-  /** What a teacher has read here; null while nobody reads answers. */
-  readonly answers: ReadonlySignal<readonly HandedIn[] | null>;
-  readonly unread: ReadonlySignal<readonly Unread[]>;
-  /** Reads the answers in whatever was pasted, and plays each. */
-  readAnswers(pasted: string): void;
+  /** The graded answers; null unless this is the teacher's page. */
+  readonly answers: ReadonlySignal<AnswerTable> | null;
+  /** Grades the answers in the pasted text, which replace any earlier ones. */
+  readAnswers(pasted: string): Promise<void>;
 }
 
 /** It is played with freely, and any moment of it can be gone on from once more. */

@@ -1,24 +1,24 @@
 import { runStrings } from '../../strings/index.js';
-import type { AnswersDesk, HandedIn } from '../app.js';
+import type { AnswerRow, AnswerTable } from '../app.js';
 
-/** For teachers: what came back, as a table in which each answer can be played. */
-export function Answers({
-  lab,
-  answers,
-}: {
-  readonly lab: AnswersDesk;
-  readonly answers: readonly HandedIn[];
-}) {
+type Props = { readonly table: AnswerTable; readonly onPaste: (text: string) => void };
+
+/** The teacher's table of pasted answers. Each links to its replay. */
+export function Answers({ table: { rows, omitted }, onPaste }: Props) {
   const text = runStrings.value.exercises;
-  const unread = lab.unread.value;
   return (
     <main class="front answers">
       <h1>{text.answers}</h1>
       <label>
         {text.paste}
-        <textarea rows={5} onInput={({ currentTarget }) => lab.readAnswers(currentTarget.value)} />
+        <textarea rows={5} onInput={({ currentTarget }) => onPaste(currentTarget.value)} />
       </label>
-      {answers.length + unread.length > 0 && (
+      {omitted > 0 && (
+        <p class="trouble" role="alert">
+          {text.omitted(omitted)}
+        </p>
+      )}
+      {rows.length > 0 && (
         <table>
           <thead>
             <tr>
@@ -30,29 +30,43 @@ export function Answers({
             </tr>
           </thead>
           <tbody>
-            {answers.map(({ name, exercise, address, why, isSolved }, i) => (
-              <tr key={i}>
-                <td>{name}</td>
-                <td>
-                  <a href={address} target="_blank" rel="noreferrer">
-                    {text.titles[exercise]}
-                  </a>
-                </td>
-                <td>{isSolved === null ? '…' : isSolved ? text.isSolved : text.isNotSolved}</td>
-                <td>{why}</td>
-              </tr>
-            ))}
-            {unread.map(({ name, because, version }, i) => (
-              <tr key={`unread ${i}`}>
-                <td>{name === '' ? '?' : name}</td>
-                <td class="why" colSpan={text.columns.length - 1}>
-                  {text.unread[because](version)}
-                </td>
-              </tr>
+            {rows.map((row, i) => (
+              <Row key={i} row={row} />
             ))}
           </tbody>
         </table>
       )}
     </main>
+  );
+}
+
+function Row({ row }: { readonly row: AnswerRow }) {
+  const text = runStrings.value.exercises;
+  if ('problem' in row)
+    return (
+      <tr>
+        <td class="typed">{row.name === '' ? '?' : row.name}</td>
+        <td colSpan={text.columns.length - 1}>
+          <p class="trouble">{text.problems[row.problem]}</p>
+          <code class="why typed">{row.excerpt}</code>
+        </td>
+      </tr>
+    );
+  const { name, exercise, link, grade, why } = row;
+  return (
+    <tr>
+      <td class="typed">{name}</td>
+      <td>
+        <a href={link} target="_blank" rel="noreferrer">
+          {text.titles[exercise]}
+        </a>
+      </td>
+      <td>
+        {grade === 'pending' && '…'}
+        {grade === 'solved' && <strong class="is-solved">{text.isSolved}</strong>}
+        {(grade === 'mismatch' || grade === 'error') && <p class="trouble">{text.problems[grade]}</p>}
+      </td>
+      <td class="typed">{why}</td>
+    </tr>
   );
 }

@@ -40,7 +40,7 @@ function Shown({ lab, exercise }: Props) {
   }, [exercise.isPlaying]);
   if (words === undefined) return null;
   const off = exercise.isPlaying ? text.plays : null;
-  const answers = lab.answers.value;
+  const answers = lab.answers?.value ?? null;
   return (
     <>
       <header class="bar">
@@ -120,7 +120,7 @@ function Shown({ lab, exercise }: Props) {
           {exercise.shows === 'heard' && <Heard />}
         </main>
       ) : (
-        <Answers lab={lab} answers={answers} />
+        <Answers table={answers} onPaste={(pasted) => screen.act(() => lab.readAnswers(pasted))} />
       )}
     </>
   );

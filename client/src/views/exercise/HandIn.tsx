@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import { runStrings, strings } from '../../strings/index.js';
 import type { AnswersDesk } from '../app.js';
 import { Button } from '../parts/Button.js';
+import { CopyField } from '../parts/CopyField.js';
 import { copyText } from '../parts/copy-text.js';
 import { useBriefly } from '../parts/useBriefly.js';
 import { useScreen } from '../screen.js';
@@ -30,18 +31,16 @@ function Why({ lab }: { readonly lab: AnswersDesk }) {
   const text = runStrings.value.exercises;
   const [why, setWhy] = useState('');
   const [said, setSaid] = useBriefly();
+  const [hasFailed, setFailed] = useState(false);
   const off = why.trim() === '' ? text.handInFirst : null;
+  const copy = async (): Promise<void> => {
+    const isCopied = await copyText(lab.handIn(why));
+    setFailed(!isCopied);
+    setSaid(isCopied ? strings.peek().common.copied : null);
+  };
+  // Not a form: a sandboxed frame without `allow-forms` fires no submit event.
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (off !== null) return;
-        screen.act(async () => {
-          await copyText(lab.handIn(why));
-          setSaid(strings.peek().common.copied);
-        });
-      }}
-    >
+    <div class="hand-in-line">
       <label>
         {text.why}
         <textarea
@@ -51,7 +50,10 @@ function Why({ lab }: { readonly lab: AnswersDesk }) {
           onInput={(event) => setWhy(event.currentTarget.value)}
         />
       </label>
-      <Button off={off}>{said ?? text.copy}</Button>
-    </form>
+      <Button off={off} onClick={() => screen.act(copy)}>
+        {said ?? text.copy}
+      </Button>
+      {off === null && <CopyField label={text.line} text={lab.handIn(why)} hasFailed={hasFailed} />}
+    </div>
   );
 }

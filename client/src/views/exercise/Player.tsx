@@ -21,20 +21,25 @@ export function Player({ lab }: { readonly lab: AnswersDesk }) {
         </Button>
       </p>
     );
+  const begin = (): void => {
+    if (name.trim() !== '') screen.act(() => lab.playAs(name));
+  };
+  // Not a form: a sandboxed frame without `allow-forms` fires no submit event.
   return (
-    <form
-      class="player"
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (name.trim() !== '') screen.act(() => lab.playAs(name));
-      }}
-    >
+    <div class="player">
       <label>
         {strings.value.front.name}
-        <input value={name} maxLength={60} onInput={(event) => setName(event.currentTarget.value)} />
+        <input
+          value={name}
+          maxLength={60}
+          onInput={(event) => setName(event.currentTarget.value)}
+          onKeyDown={({ key, isComposing }) => key === 'Enter' && !isComposing && begin()}
+        />
       </label>
-      <Button off={name.trim() === '' ? text.nameFirst : null}>{text.playAs}</Button>
+      <Button off={name.trim() === '' ? text.nameFirst : null} onClick={begin}>
+        {text.playAs}
+      </Button>
       <span>{text.ownBeginning}</span>
-    </form>
+    </div>
   );
 }

@@ -1,5 +1,7 @@
+import { useState } from 'preact/hooks';
 import { strings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
+import { CopyField } from '../parts/CopyField.js';
 import { copyText } from '../parts/copy-text.js';
 import { HostKey } from '../parts/HostKey.js';
 import { IntroductionsButton } from '../parts/IntroductionsButton.js';
@@ -17,10 +19,12 @@ export function Invite() {
   const text = strings.value.lobby;
   const invite = useInvite();
   const [said, setSaid] = useBriefly();
+  const [hasCopyFailed, setCopyFailed] = useState(false);
   const copy = (): void =>
     screen.act(async () => {
-      await copyText(invite.link);
-      setSaid(strings.peek().common.copied);
+      const isCopied = await copyText(invite.link);
+      setCopyFailed(!isCopied);
+      setSaid(isCopied ? strings.peek().common.copied : null);
     });
   const openTabs = (): void => {
     const opened = tabsToOpen.map((name) =>
@@ -66,6 +70,7 @@ export function Invite() {
         </Button>
         {!screen.app.watching && <IntroductionsButton />}
       </div>
+      {hasCopyFailed && <CopyField label={text.copy} text={invite.link} hasFailed />}
       <HostKey />
       <p class="why said" role="status">
         {said}

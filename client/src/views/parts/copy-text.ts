@@ -1,14 +1,25 @@
-/** Plain http has no clipboard API; there an invisible field is copied from. */
-export async function copyText(text: string): Promise<void> {
-  if (isSecureContext) {
+/** Copies text to the clipboard. Resolves to false if the browser refuses, in which case the caller must show the text for copying by hand. */
+export async function copyText(text: string): Promise<boolean> {
+  try {
     await navigator.clipboard.writeText(text);
-    return;
+    return true;
+  } catch {
+    // The Clipboard API is missing on plain HTTP, and denied in frames without `allow="clipboard-write"`.
+    return copySelection(text);
   }
-  const field = document.createElement('textarea');
-  field.value = text;
-  field.className = 'unseen';
+}
+
+function copySelection(text: string): boolean {
+  const focused = document.activeElement;
+  const field = Object.assign(document.createElement('textarea'), {
+    value: text,
+    className: 'unseen',
+    readOnly: true,
+  });
   document.body.append(field);
   field.select();
-  document.execCommand('copy');
+  const isCopied = document.execCommand('copy');
   field.remove();
+  if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
+  return isCopied;
 }

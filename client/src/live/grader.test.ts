@@ -1,0 +1,54 @@
+import { effect } from '@preact/signals';
+import { afterEach, expect, test, vi } from 'vitest';
+import { Attempt, beginningOf, exercises, writeAnswer } from '../exercises/index.js';
+import { solutions } from '../exercises/testing/tries.js';
+import { Grader } from './grader.js';
+
+afterEach(() => vi.restoreAllMocks());
+
+const exercise = 'nobodyWins';
+
+/** Returns the line of a student who solved the exercise and then made `extra` further moves. */
+function lineOf(name: string, extra = 0): string {
+  const all: readonly string[] = beginningOf(exercises[exercise], name).exercise.moves.map(
+    (move) => move.name,
+  );
+  const moves = [...solutions[exercise], ...Array<string>(extra).fill('crossed')].map((move) =>
+    all.indexOf(move),
+  );
+  return writeAnswer({ exercise, moves, name, why: 'two of four' });
+}
+
+const gradesOf = ({ table }: Grader) =>
+  table.value.rows.map((row) => ('problem' in row ? row.problem : row.grade));
+
+test('a line that throws is marked, and the others are graded', async () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  vi.spyOn(Attempt.prototype, 'press').mockRejectedValueOnce(new Error('broken'));
+  const grader = new Grader();
+  const changed = writeAnswer({ exercise, moves: [1], name: 'Tom', why: 'so' });
+  await grader.grade([changed.replace('Tom', 'Ann'), 'quorate-1 7', lineOf('Zoe'), changed].join('\n'));
+  expect(gradesOf(grader)).toEqual(['error', 'damaged', 'solved', 'mismatch']);
+  expect(warn).toHaveBeenCalledOnce();
+});
+
+test('a long line does not delay a short one, and a new paste cancels it', async () => {
+  const grader = new Grader();
+  const press = vi.spyOn(Attempt.prototype, 'press');
+  const grading = grader.grade(`${lineOf('Ann', 40)}\n${lineOf('Zoe')}`);
+  const first = await new Promise((resolve) =>
+    effect(() => {
+      if (gradesOf(grader).includes('solved')) resolve(gradesOf(grader));
+    }),
+  );
+  expect(first).toEqual(['pending', 'solved']);
+  await Promise.all([grading, grader.grade(lineOf('Zoe'))]);
+  expect(gradesOf(grader)).toEqual(['solved']);
+  expect(press).toHaveBeenCalledTimes(solutions[exercise].length);
+});
+
+test('a name that was wrapped and normalised in transit still solves the exercise', async () => {
+  const grader = new Grader();
+  await grader.grade(lineOf("김민지 O'Neil").replace('민', '\n> 민').replace("'", '’').normalize('NFD'));
+  expect(gradesOf(grader)).toEqual(['solved']);
+});

@@ -1,0 +1,62 @@
+import { type Signal, signal } from '@preact/signals';
+import { type Answer, Attempt, beginningOf, exercises, readAnswers } from '../exercises/index.js';
+import type { AnswerTable, Grade } from '../views/index.js';
+import { exerciseSearch } from './alone-address.js';
+import { nextTurn } from './next-turn.js';
+
+type Parsed = ReturnType<typeof readAnswers>;
+
+/** Grades pasted answer lines by replaying their moves. A line that throws or takes long does not affect the others. */
+export class Grader {
+  readonly table: Signal<AnswerTable> = signal({ rows: [], omitted: 0 });
+  /** Grades of the current lines by link, so that editing the pasted text replays only what changed. */
+  #grades = new Map<string, Grade>();
+  #parsed: Parsed | null = null;
+
+  /** Replaces the table. Resolves when every line has a grade or other text has been pasted. */
+  async grade(pasted: string): Promise<void> {
+    const parsed = readAnswers(pasted);
+    const answers = parsed.lines.flatMap((line) => ('problem' in line ? [] : [line]));
+    const links = new Set(answers.map(linkTo));
+    this.#parsed = parsed;
+    this.#grades = new Map([...this.#grades].filter(([link]) => links.has(link)));
+    this.#publish(parsed);
+    // Replay time grows with the number of moves, so short lines do not wait for long ones.
+    for (const answer of answers.toSorted((a, b) => a.moves.length - b.moves.length)) {
+      if (this.#grades.has(linkTo(answer))) continue;
+      const grade = await this.#replay(answer, parsed);
+      if (this.#parsed !== parsed) return;
+      this.#grades.set(linkTo(answer), grade);
+      this.#publish(parsed);
+    }
+  }
+
+  async #replay({ exercise, name, moves }: Answer, parsed: Parsed): Promise<Grade> {
+    try {
+      const attempt = await Attempt.begin(beginningOf(exercises[exercise], name));
+      for (const move of moves) {
+        await nextTurn();
+        if (this.#parsed !== parsed) return 'pending';
+        await attempt.replay([move]);
+      }
+      // A line is only offered for a solved exercise, so any other result means that it is not the original line.
+      return attempt.verdict.is === 'solved' ? 'solved' : 'mismatch';
+    } catch (cause) {
+      console.warn('An answer could not be replayed:', cause);
+      return 'error';
+    }
+  }
+
+  #publish({ lines, omitted }: Parsed): void {
+    const rows = lines.map((line) =>
+      'problem' in line
+        ? line
+        : { ...line, link: linkTo(line), grade: this.#grades.get(linkTo(line)) ?? 'pending' },
+    );
+    this.table.value = { rows, omitted };
+  }
+}
+
+function linkTo(answer: Answer): string {
+  return exerciseSearch({ ...answer, tries: 1 });
+}

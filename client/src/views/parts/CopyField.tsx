@@ -1,0 +1,23 @@
+import { strings } from '../../strings/index.js';
+
+type Props = { readonly label: string; readonly text: string; readonly hasFailed: boolean };
+
+/** Shows text for copying by hand, and says so if the Copy button has failed. */
+export function CopyField({ label, text, hasFailed }: Props) {
+  return (
+    <div class="copy-field">
+      <textarea
+        readOnly
+        rows={2}
+        aria-label={label}
+        value={text}
+        onFocus={({ currentTarget }) => currentTarget.select()}
+      />
+      {hasFailed && (
+        <p class="trouble" role="alert">
+          {strings.value.common.notCopied}
+        </p>
+      )}
+    </div>
+  );
+}
