@@ -32,13 +32,15 @@ export type Ways = {
 /** Hears what share of the way to a moment is done, 1 at its end, and may let the page have its turn. `stop`: it is far enough. */
 export type OnTheWay = (share: number) => Promise<'stop' | undefined>;
 
-/** A class that can go on from any moment once more. None of the ways that it has gone is lost. */
+/** A class that can go on from any moment once more. Its branches are kept until the next run starts. */
 export class Branches {
   readonly #begin: () => VirtualClass;
   readonly #followers: Followers;
   readonly #onTheWay: OnTheWay;
   #all: readonly Branch[] = [];
   #now: { readonly branch: Branch; readonly play: Play } | null = null;
+  /** The current play's `runStart` when it was last checked. */
+  #runStart = 0;
   #isComing = false;
 
   /** `begin`: always the same class. */
@@ -67,6 +69,22 @@ export class Branches {
     return this.#isComing ? null : (this.#now?.play ?? null);
   }
 
+  /** The changes made in the current run, oldest first. Only these can be undone or left out. */
+  get changes(): readonly Deed[] {
+    return this.play === null ? [] : changesIn(this.play.deeds.slice(this.play.runStart));
+  }
+
+  /** If a new run has started, discards the other branches, which belong to the previous run, and returns true. */
+  resetOnNewRun(): boolean {
+    const { play } = this;
+    if (play === null || this.#now === null || play.runStart === this.#runStart) return false;
+    const branch = { ...this.#now.branch, from: null, common: 0, leftOut: null };
+    this.#all = [branch];
+    this.#now = { branch, play };
+    this.#runStart = play.runStart;
+    return true;
+  }
+
   /** Comes to where a course has ended. Without `ways` it is the first and only one. */
   async enter(course: Course, ways: Ways | null = null): Promise<void> {
     const { shown, others } = ways ?? { shown: { id: 1, from: null, common: 0, leftOut: null }, others: [] };
@@ -83,7 +101,7 @@ export class Branches {
   /** Begins one at the moment before the last change. */
   async undo(): Promise<void> {
     const deeds = this.play?.deeds ?? [];
-    const undone = changesIn(deeds).at(-1);
+    const undone = this.changes.at(-1);
     if (undone !== undefined)
       await this.#branch({ deeds: deeds.slice(0, deeds.indexOf(undone)), nowMs: undone.atMs });
   }
@@ -147,6 +165,7 @@ export class Branches {
       const shown = { ...branch, play };
       this.#all = [...withoutOld(others, branch.from), shown].sort((a, b) => a.id - b.id);
       this.#now = { branch: shown, play };
+      this.#runStart = play.runStart;
     } finally {
       this.#isComing = false;
     }

@@ -29,6 +29,11 @@ export function isChange({ action, given: [first] }: Deed): boolean {
   return !runsOn && !passing.has(action);
 }
 
+/** Returns whether the action starts a new cluster, for the whole room or for groups. */
+export function startsRun({ action }: Deed): boolean {
+  return action === 'start' || action === 'groups.split';
+}
+
 /** Whether both come of one press, as the two directions of a cut do. */
 export function isSamePress(a: Deed, b: Deed): boolean {
   return a.atMs === b.atMs && a.action === b.action;

@@ -1,6 +1,6 @@
 import type { Quorate } from '../room/index.js';
 import type { VirtualClass } from '../solo/virtual-class.js';
-import { type Course, type Deed, hold } from './course.js';
+import { type Course, type Deed, hold, startsRun } from './course.js';
 import { recorded } from './recorded.js';
 import { Told } from './told.js';
 
@@ -23,6 +23,7 @@ export class Play {
   #calls: Promise<unknown> = Promise.resolve();
   #unanswered = 0;
   #owedMs = 0;
+  #runStart = 0;
 
   constructor(lesson: VirtualClass) {
     this.lesson = lesson;
@@ -39,6 +40,11 @@ export class Play {
   /** What was done, in order. */
   get deeds(): readonly Deed[] {
     return this.#deeds;
+  }
+
+  /** Index in `deeds` of the first action after the latest successful start of a run; 0 before any run. */
+  get runStart(): number {
+    return this.#runStart;
   }
 
   /** What its nodes have told, once `listen` was called. */
@@ -130,7 +136,12 @@ export class Play {
       const [name = '', part] = deed.action.split('.').reverse();
       const api: object = part === undefined ? lesson.host.quorate : Reflect.get(lesson.host.quorate, part);
       const given = deed.action === 'watch' ? [deed.given[0], ignore, ...deed.given.slice(2)] : deed.given;
-      return Reflect.apply(Reflect.get(api, name), api, given);
+      try {
+        return Reflect.apply(Reflect.get(api, name), api, given);
+      } catch (error) {
+        // `groups.show` throws synchronously, which would abort the replay of every later action.
+        return Promise.reject(error);
+      }
     });
     // Whoever did it first has heard why it failed.
     if (answer instanceof Promise) answer.catch(ignore);
@@ -138,7 +149,7 @@ export class Play {
 
   /** One after the other, each with turns of its own: how fast they follow each other makes no difference. */
   #do(deed: Deed, carryOut: () => unknown): unknown {
-    this.#deeds.push(deed);
+    const count = this.#deeds.push(deed);
     // The only one that answers at once.
     if (deed.action === 'groups.show') return carryOut();
     const answer = this.#calls.then(carryOut);
@@ -147,7 +158,10 @@ export class Play {
     const end = (): void => {
       this.#unanswered -= 1;
     };
-    answer.then(end, end);
+    answer.then(() => {
+      if (startsRun(deed)) this.#runStart = count;
+      end();
+    }, end);
     return answer;
   }
 }

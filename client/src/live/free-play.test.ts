@@ -1,8 +1,10 @@
 import { signal } from '@preact/signals';
 import { runnableProtocols } from '@quorate/shared/facts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { writeCourse } from '../course/course.js';
 import { virtualClass } from '../solo/virtual-class.js';
 import { settle } from '../views/branches/pressed-message.js';
+import { nameOf, sayDone } from '../views/branches/say-done.js';
 import { standingOf } from '../views/branches/standing.js';
 import type { App } from '../views/index.js';
 import { reducers } from '../views/reducers.js';
@@ -188,3 +190,74 @@ test.each(runnableProtocols('log'))(
     expect(quorate.status().paused).toBe(false);
   },
 );
+
+test('a new run inherits no branches, actions or timeline events, even after a reload', async () => {
+  const { now, pass, crash } = await afterCrash();
+  await Promise.all([now().lab.leaveOut(crash), pass(1_000)]);
+  const { quorate } = now();
+  await Promise.all([quorate.resume(), pass(500)]);
+  await Promise.all([quorate.crash(), pass(1_000)]);
+  // A start that is refused begins nothing.
+  await Promise.all([expect(quorate.start({ protocol: 'zab' })).rejects.toThrow(), pass(500)]);
+  expect(now().lab.branches.value).toHaveLength(2);
+  await Promise.all([quorate.stop(), pass(1_000)]);
+  await Promise.all([quorate.start({ protocol: 'zab' }), pass(3_000)]);
+  const summary = ({ lab, screen }: ReturnType<typeof now>) => ({
+    timeline: screen.store.now.value.story.moments.map(({ kind }) => kind),
+    branches: lab.branches.value.map((branch) => nameOf(screen, branch)),
+    actions: lab.done(),
+    comparison: standingOf(screen),
+  });
+  const clean = { timeline: ['leads'], branches: ['First way'], actions: [], comparison: null };
+  expect(summary(now())).toEqual(clean);
+  await Promise.all([now().lab.undo(), pass(500)]);
+  expect(now().quorate.status()).toMatchObject({ protocol: 'zab', paused: false });
+  vi.clearAllTimers();
+  const reloaded = (await entered(3)).now();
+  await pass(500);
+  expect(summary(reloaded)).toEqual(clean);
+});
+
+test('neither the list of actions nor a branch name identifies a secret Byzantine node', async () => {
+  const { now, pass } = await entered(4);
+  const { quorate, screen, lab } = now();
+  await Promise.all([quorate.start({ protocol: 'pbft' }), pass(1_000)]);
+  const secret = quorate.status().voters.at(-1) ?? expect.fail();
+  await Promise.all([quorate.lies.add(secret, 'silent'), pass(500)]);
+  const action = lab.done().at(-1) ?? expect.fail();
+  await Promise.all([lab.leaveOut(action), pass(1_000)]);
+  const labels = [sayDone(screen, action), ...lab.branches.value.map((branch) => nameOf(screen, branch))];
+  expect(labels).toHaveLength(3);
+  expect(labels.join()).not.toContain(screen.nameOf(secret));
+});
+
+test('an action in a link that throws does not stop the replay of the others', async () => {
+  const deeds = [
+    { atMs: 1_000, action: 'groups.show', given: ['no such run'] },
+    { atMs: 1_500, action: 'start', given: [{ protocol: 'raft' }] },
+  ];
+  location.hash = `#~${writeCourse({ deeds, nowMs: 2_000 })}`;
+  expect((await entered(3)).now().quorate.status().protocol).toBe('raft');
+});
+
+test.each([
+  ['this tab’s', true],
+  ['another', false],
+])('%s node, crashed in the previous run, does not appear to crash in the next', async (_which, isSelf) => {
+  // The race only shows at a real display's frame rate.
+  vi.stubGlobal('requestAnimationFrame', (draw: () => void) => setTimeout(draw, 16));
+  const { now, pass } = await entered(3);
+  const { quorate, screen } = now();
+  screen.store.onFrame(() => undefined);
+  await Promise.all([quorate.start({ protocol: 'raft' }), pass(500)]);
+  await Promise.all([quorate.pace.set(1 / 20), pass(300)]);
+  await Promise.all([
+    quorate.crash(quorate.room().tabs.find(({ self }) => self === isSelf)?.id),
+    pass(1_000),
+  ]);
+  await Promise.all([quorate.stop(), pass(1_210)]);
+  // As the Start button does.
+  await Promise.all([quorate.pace.set(1 / 21).then(() => quorate.start({ protocol: 'zab' })), pass(1_000)]);
+  expect(screen.store.now.value.run).toBe(quorate.status().run);
+  expect(screen.store.now.value.story.moments).toEqual([]);
+});

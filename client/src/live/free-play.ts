@@ -1,6 +1,6 @@
 import { type Signal, signal } from '@preact/signals';
 import { Branches, type OnTheWay } from '../course/branches.js';
-import { changesIn, courseMaxMs } from '../course/course.js';
+import { courseMaxMs } from '../course/course.js';
 import type { Play } from '../course/play.js';
 import { readWays, writeWays } from '../course/ways.js';
 import type { VirtualClass } from '../solo/virtual-class.js';
@@ -63,7 +63,7 @@ export class FreePlay {
       branches: this.#told,
       isTooLong: this.#isTooLong,
       behindMs: () => this.#app?.behindMs() ?? 0,
-      done: () => changesIn(branches.play?.deeds ?? []),
+      done: () => branches.changes,
       goOnFrom: (wallMs) => go(branches.goOnFrom(this.#app?.momentAt(wallMs) ?? 0)),
       leaveOut: (done) => go(branches.leaveOut(done)),
       undo: () => go(branches.undo()),
@@ -84,6 +84,7 @@ export class FreePlay {
     const { scheduler } = browserPage;
     inRealTime(scheduler, async (ms) => {
       await this.#app?.pass(ms);
+      if (this.#branches.resetOnNewRun()) this.#enterNewRun();
       if (this.#branches.play !== null && this.#branches.play.deeds.length !== this.#deeds) this.#tell();
     });
     every(followEveryMs, () => this.#haveFollow());
@@ -133,6 +134,12 @@ export class FreePlay {
     const app = this.#apps.get(play) ?? new FreeApp(play, this.#lab);
     this.#apps.set(play, app);
     return app;
+  }
+
+  #enterNewRun(): void {
+    this.#stopsAtBreak.value = false;
+    this.#tell();
+    this.#ways = writeWays(this.#branches.all, this.#branches.current);
   }
 
   #shown(): void {

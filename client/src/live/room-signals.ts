@@ -61,7 +61,10 @@ export class RoomSignals {
   follow(room: Room): void {
     const { scheduler } = room.page;
     const refreshing = new Coalesced(() => this.#refresh(room), refreshEveryMs, scheduler);
-    const reading = new Coalesced(() => this.#readStatus(room), statusEveryMs, scheduler);
+    const isNewRun = (): boolean => (room.runInView?.id ?? null) !== this.status.peek().run;
+    // A new run must come with the current tabs. Otherwise a node that Start has just restarted appears to crash in it.
+    const read = (): void => (isNewRun() ? this.#refresh(room) : this.#readStatus(room));
+    const reading = new Coalesced(read, statusEveryMs, scheduler);
     const { telemetry, summaries } = room.trace;
     // A page that nobody sees draws nothing. Whoever looks at it next finds all that has come meanwhile.
     const ifSeen = (run: () => void) => () => (room.page.isHidden() ? undefined : run());
@@ -71,8 +74,8 @@ export class RoomSignals {
     // None comes while nobody sees the page.
     telemetry.on((events) => {
       // What is told of a run is recorded as its past only once it is the one that is looked at.
-      if ((room.runInView?.id ?? null) === this.status.peek().run) reading.ask();
-      else this.#refresh(room);
+      if (isNewRun()) this.#refresh(room);
+      else reading.ask();
       this.#traced.emit(events);
     });
     room.onFlash((node, serial) => {

@@ -111,6 +111,8 @@ export class Room {
       onRestart: () => {
         this.#lab.peers.restarted();
         this.#presence.write({ lab: this.run === null ? 'idle' : 'running' });
+        // At once, or a run that starts next would begin with this node shown as crashed.
+        this.#presence.tellOwnRecord();
       },
     });
     this.lies = this.#createLies(lab);

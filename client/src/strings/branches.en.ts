@@ -52,7 +52,7 @@ export const branchesEn = {
     deliver: (message: string, from: string, to: string) => `${message} from ${from} to ${to} comes first`,
     lose: (message: string, from: string, to: string) => `${message} from ${from} to ${to} is lost`,
     fire: (name: string) => `a timer of ${name} fires first`,
-    lies: (name: string) => `${name} lies`,
+    lies: 'a node becomes Byzantine',
     leads: (name: string) => `${name} is to lead`,
     starts: (protocol: string) => `${protocol} starts`,
     calm: 'all is well again',

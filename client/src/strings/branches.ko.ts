@@ -54,7 +54,7 @@ export const branchesKo: typeof branchesEn = {
     deliver: (message, from, to) => `${josa(from, '이/가')} ${to}에게 보낸 ${message} 먼저`,
     lose: (message, from, to) => `${josa(from, '이/가')} ${to}에게 보낸 ${message} 사라짐`,
     fire: (name) => `${name}의 타이머가 먼저`,
-    lies: (name) => `${josa(name, '이/가')} 거짓말`,
+    lies: '노드 하나에 비잔틴 장애',
     leads: (name) => `${josa(name, '을/를')} 리더로`,
     starts: (protocol) => `${protocol} 시작`,
     calm: '모두 정상으로',

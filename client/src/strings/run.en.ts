@@ -149,7 +149,7 @@ export const runEn = {
       'no-link': 'no link',
       overflow: 'queue full',
       crashed: 'receiver down',
-      'stale-run': 'old run',
+      'stale-run': 'not running there',
       'no-instance': 'no such part',
       unauthorised: 'sender not authorised',
       invalid: 'invalid',

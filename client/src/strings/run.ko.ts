@@ -149,7 +149,7 @@ export const runKo: RunStrings = {
       'no-link': '링크 없음',
       overflow: '대기열 가득',
       crashed: '받을 노드 꺼짐',
-      'stale-run': '지난 실행',
+      'stale-run': '받을 노드에서 실행 중 아님',
       'no-instance': '받을 곳 없음',
       unauthorised: '보낼 권한 없음',
       invalid: '잘못됨',

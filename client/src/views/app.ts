@@ -133,7 +133,7 @@ export interface FreeLab extends AlonePages {
   readonly isTooLong: ReadonlySignal<boolean>;
   /** By how much the class's clock, which `quorate` tells, is behind this page's. */
   behindMs(): number;
-  /** What has changed the course of the one that is shown, the newest last. */
+  /** The changes made in the current run of the branch that is shown, oldest first. */
   done(): readonly Done[];
   /** It is to stand still as soon as one more rule is broken. */
   readonly stopsAtBreak: ReadonlySignal<boolean>;

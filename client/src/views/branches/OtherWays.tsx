@@ -19,8 +19,7 @@ export function OtherWays({ lab }: { readonly lab: FreeLab }) {
   void lab.branches.value;
   const done = lab.done();
   const last = done.at(-1);
-  // Whoever has only begun has done nothing yet.
-  const isDone = last !== undefined && last.action !== 'start';
+  const isDone = last !== undefined;
   return (
     <div class="buttons">
       <Button

@@ -27,7 +27,8 @@ export function sayDone(screen: Screen, { action, given: [first, second] }: Done
     case 'transferLeadership':
       return text.leads(name(first));
     case 'lies.add':
-      return text.lies(name(first));
+      // The node may have been drawn in secret, for the learner to find.
+      return text.lies;
     case 'calm':
       return text.calm;
     case 'faults.remove':

@@ -56,10 +56,20 @@ export function reduce(before: ViewState, input: ViewInput): ViewState {
     return start.run === run ? start : { ...start, run };
   const clock =
     input.clock ?? (input.isOneClock ? start.clock : withOffsets(start.clock, events, input.nowMs));
-  const draft = new Draft({ ...start, run, clock }, input.nowMs, input.clock !== undefined);
+  const draft = new Draft({ ...start, run, clock }, input.nowMs, historyBeforeMs(input));
   for (const event of inTime(clock, events)) draft.takeEvent(event);
   if (!isSame) draft.takeDown(down);
   return draft.finish();
+}
+
+/** An event that is this old when it arrives is history, such as the setup of an exercise. */
+const historyAgeMs = 1_000;
+
+/** Returns the local time up to which messages count as seen when they happened, so that they are not animated as new. */
+function historyBeforeMs({ clock, isOneClock, nowMs }: ViewInput): number {
+  if (clock !== undefined) return Number.POSITIVE_INFINITY;
+  // Across machines an event may only seem old, because of clock skew or a slow link.
+  return isOneClock ? nowMs - historyAgeMs : Number.NEGATIVE_INFINITY;
 }
 
 /** One node's events come after the other's, whichever happened first. Of equal times the first stays first. */
@@ -77,15 +87,14 @@ class Draft {
   #nodes: Map<NodeId, NodeView> | null = null;
   readonly #flights: Flights;
   readonly #nowMs: number;
-  /** Then each message was seen in its time, not all of them now. */
-  readonly #isAgain: boolean;
+  readonly #historyBeforeMs: number;
   #sent = 0;
   #tallies: Map<string, TallyOf> | null = null;
 
-  constructor(state: ViewState, nowMs: number, isAgain: boolean) {
+  constructor(state: ViewState, nowMs: number, historyBeforeMs: number) {
     this.#state = state;
     this.#nowMs = nowMs;
-    this.#isAgain = isAgain;
+    this.#historyBeforeMs = historyBeforeMs;
     this.#flights = new Flights(state);
   }
 
@@ -95,7 +104,7 @@ class Draft {
     const localMs = localAt(this.#state.clock, event.node, event.wallMs);
     this.#takePace(event, localMs);
     const atMs = labAt(this.#state.clock, localMs);
-    if (this.#takeMessage(event, atMs, this.#isAgain ? localMs : this.#nowMs)) return;
+    if (this.#takeMessage(event, atMs, localMs <= this.#historyBeforeMs ? localMs : this.#nowMs)) return;
     // The room may have told of the crash before the trace did.
     const wasDown = event.type === 'crashed' && this.#node(event.node)?.lab === 'crashed';
     this.#takeNode(event, atMs);

@@ -72,3 +72,17 @@ describe('a sequence number that comes further', () => {
     ]);
   });
 });
+
+describe('a batch that contains the history of a simulated cluster', () => {
+  it('does not present old messages as just seen, which would animate their loss again', () => {
+    const info = { kind: 'ping', reign: 1, entries: 0, summary: {} };
+    const sentAt = (wallMs: number): TraceEvent => {
+      const envelope = { node: 'a', life: 1, seq: wallMs, count: wallMs, run: 'run', instance: 'server' };
+      const when = { clock: wallMs, atMs: wallMs, wallMs };
+      return { type: 'sent', message: `a:1:${wallMs}`, to: 'b', info, bytes: 1, ...envelope, ...when };
+    };
+    const events = [sentAt(8_000), sentAt(9_900)];
+    const { flights } = reduce(emptyView('run'), { run: 'run', events, nowMs: 10_000, isOneClock: true });
+    expect([...flights.values()].map(({ seenMs }) => seenMs)).toEqual([8_000, 10_000]);
+  });
+});
