@@ -73,7 +73,7 @@ test('in a sandboxed frame, Copy falls back to the selection, and says so if tha
     route.fulfill({ contentType: 'text/html', body: html }),
   );
   await page.setContent(
-    `<textarea></textarea><iframe sandbox="allow-scripts" src="${src}" width="360" height="760"></iframe>`,
+    `<textarea></textarea><iframe sandbox="allow-scripts" src="${src}" width="360" height="600"></iframe>`,
   );
   const frame = page.frameLocator('iframe');
   await frame.getByText('For your teacher').click();
@@ -88,6 +88,7 @@ test('in a sandboxed frame, Copy falls back to the selection, and says so if tha
   await frame.locator('body').evaluate(() => Object.assign(document, { execCommand: () => false }));
   await frame.getByRole('button', { name: /^Cop/ }).click();
   await expect(frame.getByRole('alert')).toContainText('blocked copying');
+  await expect(frame.getByRole('alert')).toBeInViewport();
 });
 
 test('where scripts are off, as in a preview of files, the page says so', async ({ browser }) => {
