@@ -40,3 +40,15 @@ test('a primary that colludes alone follows the protocol, also after its partner
   expect(new Set(replicas.map(({ quorate }) => quorate.status().digest)).size).toBe(1);
   expect(lesson.host.quorate.evidence()).toEqual([]);
 });
+
+test('the checker reports conflicting batches of different lengths as an agreement violation', async () => {
+  const { lesson, primary, backups } = await pbftClass(8);
+  const { host } = lesson;
+  await lesson.answer(submit(host, 'tea'));
+  for (const { id, quorate } of [primary, ...backups.slice(0, 1)])
+    await lesson.answer(quorate.lies.add(id, 'colluding'));
+  lesson.advance(100);
+  // Both commands travel in one request, which one correct replica receives as a single null entry.
+  await lesson.answer(Promise.all([submit(host, 'pizza'), submit(host, 'kimbap')]));
+  lesson.until(() => isViolated(host), 3_000);
+});

@@ -129,14 +129,14 @@ test('a liar is drawn: it has told two stories, and is found out', async () => {
 });
 
 test.each([
-  ['silent', 'is-next-decided', 'yes'],
-  ['conspiracy', 'same-for-all', 'no'],
-] as const)('%s: nothing is to be seen of it until words are said', async (story, topic, answer) => {
+  ['silent', 'is-next-decided', 'yes', ['decided']],
+  ['conspiracy', 'same-for-all', 'no', ['two-stories', 'decided']],
+] as const)('%s: nothing is to be seen of it until words are said', async (story, topic, answer, moments) => {
   const screen = await hostOf('pbft', 4);
   const [leader = ''] = leadersOf(storyOf(screen));
   draw(screen, story, leader);
   expect(await asked(screen, topic)).toBe(answer);
-  await tells(screen, 'leads', 'decided');
+  await tells(screen, 'leads', ...moments);
 });
 
 test('best effort: a sender crashes half way, and is back without what it had said', async () => {

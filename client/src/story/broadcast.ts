@@ -44,7 +44,8 @@ export function broadcastHeadline(story: Story, spreading: Spreading, nowMs: num
     return { kind: 'half-way', ...counted };
   const isOpen = counted !== undefined && counted.has < counted.of;
   const news = moments.at(-1);
-  const lives = nowMs - (news?.seenMs ?? 0) < newsMs ? livesIn(story, news) : null;
+  // With no node running, "all have delivered it" would be true only vacuously.
+  const lives = running.length === 0 || nowMs - (news?.seenMs ?? 0) < newsMs ? livesIn(story, news) : null;
   if (lives !== null && !(isOpen && lives.nodes.includes(counted.origin)))
     return { ...lives, up: running.length };
   if (counted === undefined) return { kind: 'nothing' };

@@ -44,3 +44,10 @@ test('what was struck out stands for its time, though the same word is decided a
   expect(headlineOf(told, quorum, lateMs + 1_000)?.kind).toBe('struck');
   expect(headlineOf(told, quorum, lateMs + newsMs)?.kind).toBe('decided');
 });
+
+test('counts at least a quorum as holding a committed entry whose reports are late', () => {
+  const story = storyOf({ n1: ['leader', 5], n2: ['follower', 5], n3: ['follower', 5] });
+  const word = { author: 'n3', text: 'pizza', request: '1/1', index: 3, reign: 5, seenMs: 0 };
+  const moments: Story['moments'] = [{ kind: 'decided', atMs: 0, seenMs: 0, count: 1, word }];
+  expect(headlineOf({ ...story, moments }, quorum, lateMs)).toMatchObject({ kind: 'decided', holders: 2 });
+});

@@ -2,8 +2,8 @@ import type { NodeId } from '@quorate/shared/core';
 import { agreeingOn } from './agreeing.js';
 import type { Moment } from './moments.js';
 import type { Told } from './proposals.js';
-import { isLeading, type Story } from './story.js';
-import { hasWord, type Said, type Word } from './word.js';
+import { isLeading, isRetried, type Story } from './story.js';
+import { hasWord, isSameRequest, type Said, type Word } from './word.js';
 
 /** Who votes in the run, and how many of them it takes. */
 export type Quorum = { readonly voters: readonly NodeId[]; readonly needed: number };
@@ -22,8 +22,15 @@ export type Headline =
   | { readonly kind: 'agreeing'; readonly word: Said; readonly agree: number }
   /** `node` has told two others different things. */
   | { readonly kind: 'two-stories'; readonly node: NodeId; readonly told: readonly [Told, Told] }
-  | { readonly kind: 'decided'; readonly word: Word; readonly count: number; readonly holders: number }
-  | { readonly kind: 'struck'; readonly word: Word; readonly node: NodeId }
+  /** `isRetry`: an earlier entry with the same command was overwritten. */
+  | {
+      readonly kind: 'decided';
+      readonly word: Word;
+      readonly count: number;
+      readonly holders: number;
+      readonly isRetry: boolean;
+    }
+  | { readonly kind: 'struck'; readonly word: Word; readonly node: NodeId; readonly isRetried: boolean }
   | (Lives & { readonly up: number });
 
 /** Who has crashed, or is back. */
@@ -67,10 +74,15 @@ export function headlineOf(told: Story, { voters, needed }: Quorum, nowMs: numbe
         kind: 'decided',
         word: last.word,
         count: last.count,
-        holders: holdersOf(story, voters, last.word),
+        // A quorum has stored every committed entry, even if some of their reports have not arrived yet.
+        holders: Math.max(needed, holdersOf(story, voters, last.word)),
+        isRetry: story.moments.some(
+          (each) =>
+            each.kind === 'struck' && isSameRequest(each.word, last.word) && isRetried(story, each.word),
+        ),
       };
     case 'struck':
-      return { kind: 'struck', word: last.word, node: last.node };
+      return { kind: 'struck', word: last.word, node: last.node, isRetried: isRetried(story, last.word) };
     case 'two-stories':
       return { kind: 'two-stories', node: last.node, told: last.told };
     default: {

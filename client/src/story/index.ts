@@ -16,7 +16,7 @@ export { type Island, islandsOf } from './islands.js';
 export type { Moment, When } from './moments.js';
 export { noStory } from './no-story.js';
 export { cutsBetween, partition } from './partition.js';
-export type { Told } from './proposals.js';
+export { commandsOf, type Told } from './proposals.js';
 export {
   answerTo,
   type Lies,
@@ -35,6 +35,6 @@ export {
   replayOf,
   timeOf,
 } from './steps.js';
-export { hear, hearEnd, hearReturn, type Story } from './story.js';
+export { hear, hearEnd, hearReturn, isRetried, type Story } from './story.js';
 export { type Stretch, stretchesOf } from './stretches.js';
 export { hasWord, type Word } from './word.js';

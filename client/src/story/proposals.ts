@@ -1,4 +1,4 @@
-import { forgetOldest, type NodeId, type Reign } from '@quorate/shared/core';
+import type { NodeId, Reign } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { isSameRequest, type Said, shortOf } from './word.js';
 
@@ -16,7 +16,9 @@ export type Proposal = {
 /** By reign, sequence number and digest, the oldest first. */
 export type Proposals = ReadonlyMap<string, Proposal>;
 
-const proposalsMax = 64;
+const proposalsMax = 256;
+/** Maximum number of conflicting proposals that are exempt from eviction, so that a violation can be explained for the rest of the run. */
+const pinnedMax = 128;
 
 export function withProposal(
   proposals: Proposals,
@@ -24,12 +26,47 @@ export function withProposal(
   { sequence, reign, digest, entries }: Extract<TraceEvent, { readonly type: 'proposed' }>,
   seenMs: number,
 ): Proposals {
-  const key = `${reign}/${sequence}/${digest}`;
+  const key = keyOf(reign, sequence, digest);
   const words = entries.map(([author, command, request]) => ({ author, text: shortOf(command), request }));
   const known = proposals.get(key) ?? { sequence, reign, digest, words, by: new Set<NodeId>(), seenMs };
   const next = new Map(proposals).set(key, { ...known, by: new Set([...known.by, node]) });
-  forgetOldest(next, proposalsMax);
+  if (next.size > proposalsMax) evictOldest(next);
   return next;
+}
+
+function keyOf(reign: Reign, sequence: number, digest: string): string {
+  return `${reign}/${sequence}/${digest}`;
+}
+
+function evictOldest(proposals: Map<string, Proposal>): void {
+  const conflicting = conflictsIn([...proposals.values()]).flat();
+  const pinned = new Set(conflicting.slice(0, pinnedMax));
+  const oldest = [...proposals].find(([, proposal]) => !pinned.has(proposal));
+  if (oldest !== undefined) proposals.delete(oldest[0]);
+}
+
+/** Returns the groups of different proposals for one sequence number in one view, in the order given. */
+function conflictsIn(proposals: readonly Proposal[]): readonly (readonly Proposal[])[] {
+  const slots = new Map<string, readonly Proposal[]>();
+  for (const proposal of proposals) {
+    const slot = `${proposal.reign}/${proposal.sequence}`;
+    slots.set(slot, [...(slots.get(slot) ?? []), proposal]);
+  }
+  return [...slots.values()].filter(({ length }) => length > 1);
+}
+
+/** Returns the commands of a proposal as text: none for the null request, and null if the proposal is unknown. */
+export function commandsOf(
+  proposals: Proposals,
+  reign: Reign,
+  sequence: number,
+  digest: string,
+): readonly string[] | null {
+  // A proposal holds only the first digits of its digest.
+  const found = [...proposals.values()].find(
+    (each) => each.reign === reign && each.sequence === sequence && digest.startsWith(each.digest),
+  );
+  return found?.words.map(({ text }) => text) ?? null;
 }
 
 /** What a node was told first; null for nothing so far. */
@@ -39,9 +76,9 @@ export type Told = { readonly to: NodeId; readonly word: Said | null };
 export function toldApart(proposals: Proposals, reign: Reign, leader: NodeId): readonly [Told, Told] | null {
   const ofReign = [...proposals.values()].filter((proposal) => proposal.reign === reign);
   const bySequence = ofReign.sort((a, b) => a.sequence - b.sequence);
-  for (const { sequence, digest, by } of bySequence) {
-    const other = bySequence.find((each) => each.sequence === sequence && each.digest !== digest);
-    const [one, two] = [by, other?.by ?? []].map((nodes) => [...nodes].find((node) => node !== leader));
+  for (const conflict of conflictsIn(bySequence)) {
+    const sequence = conflict[0]?.sequence ?? 0;
+    const [one, two] = conflict.flatMap(({ by }) => [...by].find((node) => node !== leader) ?? []);
     if (one === undefined || two === undefined) continue;
     const told = (to: NodeId): Told => {
       const heard = bySequence.filter((each) => each.sequence >= sequence && each.by.has(to));

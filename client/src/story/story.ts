@@ -173,10 +173,21 @@ function hearCuts(story: Story, node: NodeId, before: Observation | null, when: 
   for (const word of story.waiting.values()) {
     // Whoever had no answer has asked again, or Multi-Paxos has proposed it again, and it is decided: nothing is lost.
     const isDecided = [...story.decided.values()].some((other) => isSameRequest(other, word));
-    if (!isDecided && hasWord(before, word) === true && hasWord(now, word) === false)
-      next = withNews(next, { ...when, kind: 'struck', node, word });
+    if (isDecided || hasWord(before, word) !== true || hasWord(now, word) !== false) continue;
+    // Multi-Paxos accepts the same command again under a higher ballot, which overwrites nothing.
+    const isAcceptedAgain = [...story.waiting.values()].some(
+      (other) => other.index === word.index && isSameRequest(other, word) && hasWord(now, other) === true,
+    );
+    if (!isAcceptedAgain) next = withNews(next, { ...when, kind: 'struck', node, word });
   }
   return next;
+}
+
+/** Returns whether the client has submitted this entry's command again, so that it also appears at another index. */
+export function isRetried({ waiting, decided }: Story, word: Word): boolean {
+  return [...waiting.values(), ...decided.values()].some(
+    (other) => other.reign > word.reign && other.index !== word.index && isSameRequest(other, word),
+  );
 }
 
 function hearWords(

@@ -8,8 +8,9 @@ export const apartEn = {
     `After entry ${num(index)} the store at ${and(who)} is another.`,
   batch: (sequence: number, who: readonly string[]) =>
     `At number ${num(sequence)} ${and(who)} ${who.length === 1 ? 'has' : 'have'} another request.`,
+  diverged: (sequence: number) => `Replicas differ at sequence number ${num(sequence)}.`,
   entryHere: 'the store after it is not what most nodes have',
-  batchHere: 'not what most nodes have here',
+  batchHere: 'differs from other replicas here',
   lacks: (who: string, sequence: number) =>
     `${who} lacks number ${num(sequence)}, and waits for the next checkpoint or view.`,
   youLack: (sequence: number) =>

@@ -6,13 +6,13 @@ export const broadcastStoryEn = {
   allHaveShort: (text: string) => `all have ${text}`,
   said: (by: string, text: string) => `${by} said “${text}” to all.`,
   nothing: 'Nobody has said anything yet.',
-  nothingWhy: 'Whatever somebody says goes to all.',
+  nothingWhy: 'A broadcast is addressed to every node.',
   spreads: (text: string, has: number, of: number) =>
     `${num(has)} of ${num(of)} ${has === 1 ? 'has' : 'have'} “${text}”.`,
   /** By the protocol's name. */
   spreadsWhy: {
-    'best-effort': (by: string) => `${by} tells everybody, and nobody else does.`,
-    reliable: (by: string) => `${by} tells everybody. Should ${by} crash, those who have it go on.`,
+    'best-effort': (by: string) => `${by} sends it directly to every node.`,
+    reliable: (by: string) => `${by} sends it directly to every node.`,
     gossip: (by: string) => `${by} has told a few, who tell others.`,
   } as { readonly [protocol: string]: (by: string) => string },
   leftBehind: (by: string, text: string, has: number, of: number) =>
@@ -24,8 +24,8 @@ export const broadcastStoryEn = {
   } as { readonly [protocol: string]: string },
   allHave: (text: string) => `All have “${text}”.`,
   allHaveWhy: (by: string, of: number) => `${by} said it, and ${num(of)} are up.`,
-  halfWay: (by: string, text: string, has: number, never: number) =>
-    `${by} crashed half way: ${num(has)} ${has === 1 ? 'has' : 'have'} “${text}”, ${num(never)} never will.`,
+  halfWay: (by: string, text: string, has: number, lacking: number) =>
+    `${by} crashed mid-broadcast: ${num(has)} delivered “${text}”, ${num(lacking)} ${lacking === 1 ? 'has' : 'have'} not.`,
   halfWayWhy: 'Nobody else passes it on.',
   upWhy: (up: number) => `${num(up)} are up.`,
 };

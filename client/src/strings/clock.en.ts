@@ -22,8 +22,7 @@ export const leasesEn = {
   granted: 'helps nobody else to lead',
   both: 'two at once: reads may be old',
   drift: 'Slow the leader’s clock',
-  driftTitle:
-    'Its clock goes far too slow, and it is cut off: it still believes in its lease when another leads, and a word is changed',
+  driftTitle: 'Slows the leader’s clock and partitions it, and then changes a value on the majority side',
   /** What is written in that story, and under which path. */
   lunch: 'lunch',
   before: 'pizza',

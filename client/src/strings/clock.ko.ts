@@ -22,8 +22,7 @@ export const leasesKo: typeof leasesEn = {
   granted: '다른 노드가 리더가 되도록 돕지 않음',
   both: '둘이 겹침: 오래된 값을 읽을 수 있음',
   drift: '리더의 시계를 느리게',
-  driftTitle:
-    '시계가 아주 느려지고 모두와 끊깁니다. 다른 리더가 나와 단어가 바뀌어도 자기 리스를 계속 믿습니다',
+  driftTitle: '리더의 시계를 늦추고 네트워크에서 분리한 뒤, 과반수 쪽에서 값을 바꿉니다',
   lunch: '점심',
   before: '피자',
   after: '불고기',

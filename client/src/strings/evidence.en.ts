@@ -52,6 +52,11 @@ export const evidenceEn = {
   none: 'None in this run.',
   field: (name: string) => fields[name] ?? name,
   says: (name: string, place: string) => `${name} says two things: ${place}`,
+  conflicting: (name: string, message: string, view: number, sequence: number) =>
+    `${name} signed two conflicting ${message}s for sequence number ${num(sequence)} in view ${num(view)}.`,
+  request: 'request',
+  commands: (commands: readonly string[]) =>
+    commands.length === 0 ? 'a null request' : commands.map((command) => `“${command}”`).join(', '),
   place: (kind: string, a: number, b: number) =>
     Object.hasOwn(places, kind) ? places[kind as SlotKind](a, b) : kind,
   statement: (which: number) => `Statement ${which}`,

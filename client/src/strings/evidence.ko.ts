@@ -50,6 +50,11 @@ export const evidenceKo: typeof evidenceEn = {
   none: '이 실행에는 없습니다.',
   field: (name) => fields[name] ?? name,
   says: (name, place) => `${josa(name, '이/가')} 두 가지로 말했습니다: ${place}`,
+  conflicting: (name, message, view, sequence) =>
+    `${josa(name, '이/가')} 뷰 ${num(view)}, 순번 ${num(sequence)}에서 서로 모순되는 ${message} 두 개에 서명했습니다.`,
+  request: '요청',
+  commands: (commands) =>
+    commands.length === 0 ? '빈 요청(null)' : commands.map((command) => `“${command}”`).join(', '),
   place: (kind, a, b) => (Object.hasOwn(places, kind) ? places[kind as SlotKind](a, b) : kind),
   statement: (which) => `진술 ${which}`,
   passedOn: (name) => `${josa(name, '이/가')} 전함`,

@@ -32,11 +32,13 @@ export const deliveriesEn = {
   },
   deliveredOf: (name: string) => `delivered of ${name}`,
   moved: 'in another order here',
+  repeated: 'delivered again after restart',
+  repeatedCount: (count: number) => `↻ ${num(count)} delivered again after restart`,
   notHere: 'not delivered here',
   missing: (name: string) => `Not delivered at ${name}`,
   from: (name: string) => `from ${name}`,
   spread: (text: string, nodes: number, hops: number, copies: number) =>
-    `“${text}”: at ${num(nodes)} nodes, ${num(hops)} hops at most, ${num(copies)} copies;`,
+    `“${text}”: at ${num(nodes)} nodes, ${num(hops)} ${hops === 1 ? 'hop' : 'hops'} at most, ${num(copies)} ${copies === 1 ? 'copy' : 'copies'};`,
   redundancy: (more: number) => `redundancy ${Math.round(more * 100) / 100}`,
   /** Where some of its copies may not be known here. */
   spreadInPart: (text: string, nodes: number) =>

@@ -41,6 +41,8 @@ export const deliveriesKo: typeof deliveriesEn = {
   },
   deliveredOf: (name) => `${name}에게서 전달됨`,
   moved: '여기서는 순서가 다름',
+  repeated: '재시작 후 다시 전달됨',
+  repeatedCount: (count) => `↻ 재시작 후 다시 전달된 것 ${num(count)}개`,
   notHere: '여기에는 전달되지 않음',
   missing: (name) => `${name}에 전달되지 않은 것`,
   from: (name) => `${name}에게서`,

@@ -46,6 +46,7 @@ export const liesEn = {
     'lie-to-clients': 'Tells others that another value is chosen.',
   } as { readonly [strategy: string]: string },
   state: (how: string) => `lies: ${how}`,
+  byzantine: 'Byzantine',
   was: (how: string) => `lied: ${how}`,
   liedBefore: 'lied before',
   choose: 'Choose one way or several: they add up. Nobody else knows until it is revealed.',

@@ -46,6 +46,7 @@ export const liesKo: typeof liesEn = {
     'lie-to-clients': '다른 값으로 결정되었다고 말합니다.',
   },
   state: (how) => `거짓말: ${how}`,
+  byzantine: '비잔틴',
   was: (how) => `거짓말했음: ${how}`,
   liedBefore: '거짓말한 적 있음',
   choose: '하나든 여럿이든 고르세요. 함께 작동합니다. 공개할 때까지 다른 사람은 모릅니다.',

@@ -55,7 +55,7 @@ export const questionsEn = {
       ask: () => 'Who wins?',
       choices: { nobody: 'nobody this time' },
       why: ({ choice, text }) =>
-        choice === 'nobody' ? 'The votes were split.' : `A majority voted for ${text}.`,
+        choice === 'nobody' ? 'No candidate won a majority in that term.' : `A majority voted for ${text}.`,
     },
     'who-lies': {
       before: ([node, one, other]) => `${one} and ${other} say that ${node} told them different things.`,
@@ -73,7 +73,7 @@ export const questionsEn = {
       why: ({ choice }) =>
         choice === 'no'
           ? 'With the liars, each half had enough to agree.'
-          : 'The liars were too few for that.',
+          : 'The colluders did not get conflicting requests committed.',
     },
     'is-next-decided': {
       before: () => 'One has fallen silent in secret.',
@@ -107,19 +107,27 @@ export const questionsEn = {
         `${node} has written down ${word}. The others went on without it. Next, all are connected again.`,
       ask: ([node, word]) => `What happens to ${word} at ${node}?`,
       choices: { stays: 'it stays', struck: 'it is struck out', both: 'both stay' },
-      why: () => 'Too few had it, so it was never decided.',
+      why: () => 'That entry was uncommitted, so the new leader overwrote it.',
     },
     'is-lost': {
       before: ([, word]) => `${word} was struck out.`,
       ask: ([, word]) => `Is ${word} lost?`,
       choices: { lost: 'yes', behind: 'no, it comes later', 'old-place': 'no, it takes its old place' },
-      why: () => 'Whoever had said it asked again.',
+      why: ({ choice }) =>
+        choice === 'lost'
+          ? 'No retry by its client was committed.'
+          : 'The client got no reply, so it retried.',
     },
     'when-decided': {
       before: ([, word]) => `${word} is written, and too few are up.`,
       ask: () => 'When is it decided?',
       choices: { now: 'at once', 'when-back': 'when somebody comes back', never: 'never' },
-      why: ({ choice }) => (choice === 'now' ? 'Those who were up were enough.' : 'Now enough are up.'),
+      why: ({ choice }) =>
+        ({
+          now: 'Those who were up were enough.',
+          'when-back': 'Now enough are up.',
+          never: 'A quorum is up again, but it has not committed that entry.',
+        })[choice] ?? '',
     },
     'what-is-left': {
       before: ([node]) => `${node} has crashed, and has missed something since.`,

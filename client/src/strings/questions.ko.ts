@@ -34,7 +34,9 @@ export const questionsKo: typeof questionsEn = {
       ask: () => '누가 이길까요?',
       choices: { nobody: '이번에는 아무도' },
       why: ({ choice, text }) =>
-        choice === 'nobody' ? '표가 갈렸습니다.' : `과반수가 ${text}에게 투표했습니다.`,
+        choice === 'nobody'
+          ? '그 임기에는 과반수를 얻은 후보가 없습니다.'
+          : `과반수가 ${text}에게 투표했습니다.`,
     },
     'who-lies': {
       before: ([node = '', one = '', other = '']) =>
@@ -53,7 +55,7 @@ export const questionsKo: typeof questionsEn = {
       why: ({ choice }) =>
         choice === 'no'
           ? '거짓말쟁이들이 양쪽에 더해져, 양쪽 모두 합의할 만큼 모였습니다.'
-          : '그러기에는 거짓말쟁이가 모자랐습니다.',
+          : '공모한 노드들이 서로 다른 요청을 커밋시키지 못했습니다.',
     },
     'is-next-decided': {
       before: () => '한 노드가 몰래 입을 다물었습니다.',
@@ -87,19 +89,27 @@ export const questionsKo: typeof questionsEn = {
         `${josa(node, '은/는')} ${josa(word, '을/를')} 적어 두었습니다. 나머지는 그것 없이 계속했고, 이제 모두 다시 연결됩니다.`,
       ask: ([node, word = '']) => `${node}에게 있는 ${josa(word, '은/는')} 어떻게 될까요?`,
       choices: { stays: '그대로 있다', struck: '지워진다', both: '둘 다 남는다' },
-      why: () => '가진 노드가 모자라 확정된 적이 없습니다.',
+      why: () => '커밋되지 않은 엔트리여서 새 리더가 덮어썼습니다.',
     },
     'is-lost': {
       before: ([, word = '']) => `${josa(word, '이/가')} 지워졌습니다.`,
       ask: ([, word = '']) => `${josa(word, '은/는')} 영영 사라졌을까요?`,
       choices: { lost: '그렇다', behind: '아니다, 뒤에 온다', 'old-place': '아니다, 제자리로 온다' },
-      why: () => '말한 사람이 다시 요청했습니다.',
+      why: ({ choice }) =>
+        choice === 'lost'
+          ? '클라이언트의 재시도가 커밋되지 않았습니다.'
+          : '응답을 받지 못한 클라이언트가 재시도했습니다.',
     },
     'when-decided': {
       before: ([, word = '']) => `${josa(word, '을/를')} 썼지만 켜진 노드가 모자랍니다.`,
       ask: () => '언제 확정될까요?',
       choices: { now: '바로', 'when-back': '누군가 돌아오면', never: '영영 안 된다' },
-      why: ({ choice }) => (choice === 'now' ? '켜진 노드로 충분했습니다.' : '이제 충분히 켜졌습니다.'),
+      why: ({ choice }) =>
+        ({
+          now: '켜진 노드로 충분했습니다.',
+          'when-back': '이제 충분히 켜졌습니다.',
+          never: '정족수는 돌아왔지만 그 엔트리는 커밋되지 않았습니다.',
+        })[choice] ?? '',
     },
     'what-is-left': {
       before: ([node = '']) => `${josa(node, '이/가')} 꺼져 있는 동안 놓친 것이 있습니다.`,

@@ -1,4 +1,6 @@
+import { evidenceEn } from './evidence.en.js';
 import { list } from './names.en.js';
+import { num } from './sentence.js';
 
 /** Names of rules, where a word for word reading would not do. */
 const names: { readonly [rule: string]: string } = {
@@ -22,6 +24,12 @@ const reportsOf = (who: readonly string[]): string =>
     'or',
   )} reports`;
 
+/** Replicas and the commands that they hold at one sequence number. */
+type Side = { readonly nodes: readonly string[]; readonly commands: readonly string[] };
+
+const holds = ({ nodes, commands }: Side): string =>
+  `${list(nodes)} ${nodes.length === 1 ? 'has' : 'have'} ${evidenceEn.commands(commands)}`;
+
 /** The safety panel, in English. */
 export const safetyEn = {
   title: 'Safety',
@@ -31,6 +39,13 @@ export const safetyEn = {
   liesInShort: 'Somebody lies',
   /** For the headline. */
   isBroken: (rule: string) => `${rule} is broken.`,
+  violation: {
+    title: 'Agreement violated.',
+    conflict: (sequence: number, first: Side, second: Side) =>
+      `At sequence number ${num(sequence)}, ${holds(first)} but ${holds(second)}.`,
+    byzantine: (names: readonly string[], all: number, tolerated: number) =>
+      `Byzantine: ${list(names)} (${names.length} of ${all}; tolerated: f = ${tolerated}).`,
+  },
   liesWhy: 'Two of its statements can’t both be honest. Who is it?',
   toNow: 'Back to now',
   nameOf: (rule: string): string => {
@@ -85,6 +100,8 @@ export const safetyEn = {
       `After entry ${index} the store is ${a} at ${list(one)}, and ${b} at ${list(other)}.`,
     prepared: (view: string, number: string, one: readonly string[], other: readonly string[]) =>
       `In view ${view} another request is prepared at number ${number} at ${list(one)} than at ${list(other)}.`,
+    committed: (sequence: string, one: readonly string[], other: readonly string[]) =>
+      `At sequence number ${sequence}, ${list(one)} committed a different request than ${list(other)}.`,
     inOrder: (me: string, now: string, before: string) => `${me} applied entry ${now} right after ${before}.`,
     reign: (me: string, before: string, now: string) => `${me} went back from ${before} to ${now}.`,
     twice: (me: string, _what: string) => `${me} delivered the same broadcast twice.`,

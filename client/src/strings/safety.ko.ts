@@ -1,5 +1,7 @@
+import { evidenceKo } from './evidence.ko.js';
 import { josa } from './josa.js';
 import type { safetyEn } from './safety.en.js';
+import { num } from './sentence.js';
 
 const names: { readonly [rule: string]: string } = {
   'one-prepared': '한 순번에 한 요청',
@@ -56,6 +58,13 @@ export const safetyKo: typeof safetyEn = {
   brokenInShort: (broken) => `규칙 ${broken}개 깨짐`,
   liesInShort: '누군가 거짓말함',
   isBroken: (rule) => `규칙이 깨졌습니다: ${rule}.`,
+  violation: {
+    title: '합의(agreement)가 깨졌습니다.',
+    conflict: (sequence, first, second) =>
+      `순번 ${num(sequence)}에서 ${first.nodes.join(', ')}의 요청은 ${evidenceKo.commands(first.commands)}, ${second.nodes.join(', ')}의 요청은 ${evidenceKo.commands(second.commands)}입니다.`,
+    byzantine: (names, all, tolerated) =>
+      `비잔틴 노드: ${names.join(', ')} (${all}개 중 ${names.length}개, 허용 한도 f = ${tolerated}).`,
+  },
   liesWhy: '둘 다 참일 수 없는 말을 했습니다. 누구일까요?',
   toNow: '지금으로',
   nameOf: (rule) => names[rule] ?? rule,
@@ -98,6 +107,8 @@ export const safetyKo: typeof safetyEn = {
       `항목 ${index} 다음의 저장소가 ${one.join(', ')}에서는 ${a}, ${other.join(', ')}에서는 ${b}입니다.`,
     prepared: (view, number, one, other) =>
       `뷰 ${view}의 순번 ${number}에서 prepared가 된 요청이 ${one.join(', ')}와 ${other.join(', ')}에서 서로 다릅니다.`,
+    committed: (sequence, one, other) =>
+      `순번 ${sequence}에서 ${josa(one.join(', '), '이/가')} 커밋한 요청이 ${other.join(', ')}의 것과 다릅니다.`,
     inOrder: (me, now, before) => `${josa(me, '이/가')} 항목 ${before} 바로 다음에 ${now}번을 적용했습니다.`,
     reign: (me, before, now) => `${josa(me, '이/가')} ${before}에서 ${josa(now, '으로/로')} 되돌아갔습니다.`,
     twice: (me) => `${josa(me, '이/가')} 같은 것을 두 번 전달했습니다.`,

@@ -14,7 +14,7 @@ export const storyEn = {
   gotIt: 'Got it',
   history: 'History',
   decidedSoFar: 'Decided so far',
-  allWillRead: (count: number) => `${num(count)} ${count === 1 ? 'word' : 'words'} that everybody will read`,
+  allWillRead: (count: number) => `${num(count)} ${count === 1 ? 'command' : 'commands'}`,
   nothingDecided: 'Nothing yet.',
   /** What has become of a branch of the history, and who has it. */
   stillWaits: 'waits',
@@ -28,6 +28,7 @@ export const storyEn = {
     count === 1 ? '1 entry without words' : `${num(count)} entries without words`,
   areHere: (count: number) => (count === 1 ? '1 is here' : `${num(count)} are here`),
   nothingWritten: 'Nobody has written anything yet.',
+  noCommands: 'No commands to show. Elections and client sessions also add log entries.',
   now: 'now',
   past: 'before',
   goOn: 'Go on',
@@ -66,18 +67,19 @@ export const storyEn = {
     linksWhy: 'Nobody is cut off from everybody.',
   },
   leads: (node: string) => `${node} leads.`,
-  /** By the protocol's table of words; `votes` is 0 where nobody has told any. */
+  /** By the protocol's table of words; `votes` counts only the votes that have been reported so far. */
   leadsWhy: {
     raft: (node: string, reign: number, votes: number, of: number) =>
-      `${votes} of ${of} voted for ${node}. This is term ${num(reign)}.`,
+      2 * votes > of
+        ? `${votes} of ${of} voted for ${node}. This is term ${num(reign)}.`
+        : `${node} won the election for term ${num(reign)}.`,
     'multi-paxos': (_: string, reign: number) =>
       `A majority has promised to heed no older ballot than ${num(reign)}.`,
     zab: (_: string, reign: number) => `Nobody knew more. This is epoch ${num(reign)}.`,
     pbft: (node: string, reign: number) => `It is ${node}’s turn: primary of view ${num(reign)}.`,
   } as { readonly [words: string]: (node: string, reign: number, votes: number, of: number) => string },
   twoLead: (node: string, stale: string) => `${node} leads. ${stale} still acts as leader.`,
-  twoLeadWhy: (stale: string) =>
-    `${stale} is cut off and has not heard of that. Nothing can be decided there.`,
+  twoLeadWhy: (stale: string) => `${stale} has not learned of the new leader yet.`,
   ledBefore: (stale: string) => `Nothing is heard of ${stale}, who led before.`,
   leaderCut: (leader: string, up: number, of: number) =>
     `${leader} leads, but reaches only ${up - 1} of the ${of - 1} others.`,
@@ -98,7 +100,7 @@ export const storyEn = {
     raft: 'The first whose ring runs out asks the others for their votes.',
     'multi-paxos': 'The first whose ring runs out asks for promises, with a higher ballot.',
     zab: 'The others look for whoever knows most.',
-    pbft: 'Nobody misses a leader until somebody says a word. Then it is the next one’s turn.',
+    pbft: 'A view change replaces the primary when a pending request times out.',
   } as { readonly [words: string]: string },
   waits: (author: string, word: string) => `${author}’s “${word}” waits.`,
   waitsWhy: (holders: number, of: number, needed: number) =>
@@ -106,25 +108,30 @@ export const storyEn = {
       ? `${holders} of ${of} ${holders === 1 ? 'has' : 'have'} it, and it takes ${needed}.`
       : `${holders} of ${of} have it. The leader has yet to hear so.`,
   /** Of so many who are needed. */
-  agree: (agree: number, needed: number) => `${agree} of ${needed} agree`,
+  agree: (agree: number, needed: number) => `${agree} of ${needed} needed`,
   agreeWhy: (agree: number, needed: number) =>
     agree < needed
-      ? `${agree} of ${needed} agree. It takes that many, since somebody could be lying.`
-      : `${needed} of ${needed} agree. Now each tells the others that it knows.`,
+      ? `${agree} matching so far. The quorum is ${needed}, because some replicas may be Byzantine.`
+      : `A quorum of ${needed} has prepared it. The replicas now exchange COMMIT messages.`,
   /** `who`: its name, once everybody may know; null: somebody. A word is null where that node was told nothing. */
   twoStories: (who: string | null, to: string, word: string, other: string, otherWord: string | null) =>
     otherWord === null
       ? `${who ?? 'Somebody'} told ${to} “${word}”, and did not tell ${other}.`
       : `${who ?? 'Somebody'} told ${to} “${word}” first, and ${other} “${otherWord}” first.`,
-  twoStoriesWhy: 'A leader has to tell all the same. So nobody believes one node alone.',
+  twoStoriesWhy: 'The primary must send every replica the same order. This is equivocation.',
+  twoStoriesUnnamedWhy: 'Two replicas have accepted different requests for one sequence number.',
   decided: (author: string, word: string) => `${author}’s “${word}” is decided.`,
-  decidedWhy: (holders: number, of: number) => `${holders} of ${of} have it. Nobody can lose it now.`,
+  decidedWhy: (holders: number, of: number) =>
+    `${holders} of ${of} have stored it. That is a majority, so it survives crashes.`,
+  committedByQuorum: (needed: number, of: number, tolerated: number) =>
+    `A quorum (${needed} of ${of}) committed it. That is final if at most ${tolerated} ${tolerated === 1 ? 'replica is' : 'replicas are'} Byzantine.`,
+  committedOnRetry: 'Its first entry was overwritten. The client retried, and the new entry was committed.',
+  retried: 'The client has retried the command as a new entry.',
   decidedInARow: (count: number) => `That makes ${num(count)} in a row.`,
   struck: (node: string, word: string) => `“${word}” is struck from ${node}’s log.`,
-  struckWhy: 'It was never decided, and the leader has something else in its place.',
+  struckWhy: 'That entry was uncommitted, so the new leader overwrote it.',
   crashed: (names: readonly string[]) => `${and(names)} ${names.length === 1 ? 'has' : 'have'} crashed.`,
   back: (names: readonly string[]) => `${and(names)} ${names.length === 1 ? 'is' : 'are'} back.`,
-  upWhy: (up: number, of: number, needed: number) =>
-    `${up} of ${of} are up. It takes ${needed}, so the others go on.`,
+  upWhy: (up: number, of: number, needed: number) => `${up} of ${of} are up. The quorum is ${needed}.`,
   backWhy: 'What was on disk is still there; the rest comes from the others.',
 };

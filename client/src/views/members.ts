@@ -13,6 +13,7 @@ import { isThere } from './model/waiting.js';
 import { wordsOf } from './parts/protocol-words.js';
 import { type Profile, profileOf, tintOf } from './protocols.js';
 import { type Screen, useScreen } from './screen.js';
+import { violationOf } from './stage/violation.js';
 
 /** A node's part in the log's votes: `joining` and `leaving` while two sets of voters overlap. */
 export type Standing = 'voter' | 'learner' | 'joining' | 'leaving';
@@ -25,7 +26,7 @@ export type Member = {
   readonly tab: TabInfo | undefined;
   readonly look: Look;
   readonly standing: Standing;
-  /** The ways in which it lies, where they have been revealed; null for all others, liars in secret included. */
+  /** Its revealed Byzantine behaviours. Empty if it is only proven Byzantine, after a violation. Null for all others, secret ones included. */
   readonly lie: readonly Strategy[] | null;
   /** The ways in which it lied, as was revealed, and does no more. */
   readonly lied: readonly Strategy[];
@@ -53,7 +54,14 @@ export function membersOf(screen: Screen): readonly Member[] {
   const nodes = screen.nodes.value;
   const status = screen.app.status.value;
   const known = { view, nodes, faults: screen.faults.value, kind: screen.kind, profile: screen.profile };
-  return nodes.map((id) => memberOf(screen, known, id, standingOf(id, status)));
+  // The class is meant to find a Byzantine node itself, so proof alone marks one only after a violation. Asking for the verdict makes a
+  // page follow every trace, which only the cluster view does anyway.
+  const proven = screen.view.value === 'stage' ? (violationOf(screen)?.safety.leftOut ?? []) : [];
+  return nodes.map((id) => {
+    const member = memberOf(screen, known, id, standingOf(id, status));
+    const isUnmarked = member.lie === null && member.lied.length === 0;
+    return isUnmarked && proven.includes(id) ? { ...member, lie: [] } : member;
+  });
 }
 
 /** The voters of a run, with how each looks by its summary, which every tab hears; reads signals. */
@@ -159,7 +167,12 @@ export function stateText(member: Member): string {
   const more = member.look === 'cut' && role !== 'follower' && role !== 'backup' ? roleText : '';
   const named = (ways: readonly Strategy[]): string =>
     ways.map((strategy) => text.lies.strategies[strategy].name).join(', ');
-  const lie = member.lie === null ? '' : text.lies.state(named(member.lie));
+  const lie =
+    member.lie === null
+      ? ''
+      : member.lie.length === 0
+        ? text.lies.byzantine
+        : text.lies.state(named(member.lie));
   const lied = member.lied.length === 0 ? '' : text.lies.was(named(member.lied));
   const honest = lied === '' || member.lie !== null ? '' : text.lies.liedBefore;
   const clock = member.clockRate === 1 ? '' : text.faults.clock[member.clockRate < 1 ? 'isSlow' : 'isFast'];

@@ -433,6 +433,11 @@ export class Screen {
     return this.store.past.shown.value === null ? null : strings.value.common.isPast;
   }
 
+  /** The last command submitted here and its outcome. Null while an earlier moment is shown, which may precede it. */
+  get saidShown(): Said | null {
+    return this.store.past.shown.value === null ? this.said.value : null;
+  }
+
   /** Why nothing can be sent from this tab, or null. */
   sendOff(): string | null {
     const text = strings.value;

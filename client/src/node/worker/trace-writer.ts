@@ -71,6 +71,8 @@ export class TraceWriter {
 
 /** Verdicts stand on reports, and on what replicas show of their slots; lab times on how the pace was. No keyframe repeats what was cut. */
 function isStory(event: TraceEvent): boolean {
-  const isJudged = event.type === 'state' && event.observation.slots !== undefined;
+  // Proposals name the commands of a violation, which a page that loads later must still be able to show.
+  const isJudged =
+    event.type === 'proposed' || (event.type === 'state' && event.observation.slots !== undefined);
   return kindOf(event) === 'report' || event.type === 'pace' || event.type === 'cuts' || isJudged;
 }

@@ -17,6 +17,8 @@ export const lies = {
     offer: ({ story, lies }) => {
       const accused = accusedIn(story, lies);
       if (accused === null || lies?.revealed.has(accused[0]) === true) return null;
+      // After a violation the screens mark every node that is proven Byzantine.
+      if (lies?.areApart === true && lies.proved.has(accused[0])) return null;
       return { about: accused, choices: [accused[0], 'one-of-them', 'nobody-knows'] };
     },
     answer: ({ about: [node = ''], choices }, { lies, watchedMs }) => {

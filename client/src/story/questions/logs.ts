@@ -1,4 +1,5 @@
 import { leadersOf } from '../headline.js';
+import { isRetried } from '../story.js';
 import { hasWord } from '../word.js';
 import { decidedAs, isDecided, isOvertaken, lackedBy, membersOf, nameOf, upOf, wordOf } from './lookups.js';
 import { type Family, longMs } from './question.js';
@@ -24,6 +25,8 @@ export const logs = {
     offer: ({ story }) => {
       const last = story.moments.at(-1);
       if (last?.kind !== 'struck' || isDecided(story, last.word)) return null;
+      // The retry is already on the screen.
+      if (isRetried(story, last.word)) return null;
       const { author, text, index } = last.word;
       if (story.members.get(author)?.isUp === false) return null;
       return {

@@ -13,7 +13,7 @@ export type Lies = {
   readonly proved: ReadonlySet<NodeId>;
   /** Who has told two others different things, by their word alone. */
   readonly hearsay: readonly (readonly [NodeId, NodeId, NodeId])[];
-  /** Two stores differ after the same entry. */
+  /** Two nodes have committed different commands at the same position. */
   readonly areApart: boolean;
 };
 

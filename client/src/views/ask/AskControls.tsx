@@ -67,7 +67,7 @@ function Counts({ question }: { readonly question: QuestionInfo }) {
       {choices.map(({ letter, text }, i) => (
         <li key={letter} class={question.right === i ? 'right' : ''}>
           <span>{text}</span>
-          <span class="bar" style={{ '--share': (last[i] ?? 0) / most }} />
+          <span class="count-bar" style={{ '--share': (last[i] ?? 0) / most }} />
           <span>
             {first !== null && `${first[i] ?? 0} → `}
             <strong>{last[i] ?? 0}</strong>

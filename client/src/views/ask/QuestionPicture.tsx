@@ -70,7 +70,7 @@ export function QuestionPicture({ question, words }: Props) {
                   <text class="name" x={x} y={y} dy={isBeside ? '-0.1em' : '0.85em'}>
                     {fitParts([screen.nameOf(fact.node)], at.room, fontPx, 600)}
                   </text>
-                  <text class="more" x={x} y={y} dy={isBeside ? '1.1em' : '2.05em'}>
+                  <text class="question-fact" x={x} y={y} dy={isBeside ? '1.1em' : '2.05em'}>
                     {fitParts([more], at.room, fontPx * 0.9, 400)}
                   </text>
                 </g>

@@ -2,6 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import type { Lies } from '../../story/index.js';
 import { firstApart } from '../model/contents.js';
 import type { Screen } from '../screen.js';
+import { violationOf } from '../stage/violation.js';
 
 /** Stories that begin with secret liars. Of any others no button on the Stage may tell: it may be on the projector. */
 const ofLiars: ReadonlySet<string | null> = new Set(['silent', 'conspiracy']);
@@ -24,6 +25,7 @@ export function knownLies(screen: Screen): Lies {
       const [first, second] = each.hearings;
       return [[each.sender, first.by, second.by] as const];
     }),
-    areApart: firstApart(screen.store.now.value.stores, screen.nodes.value) !== null,
+    areApart:
+      firstApart(screen.store.now.value.stores, screen.nodes.value) !== null || violationOf(screen) !== null,
   };
 }

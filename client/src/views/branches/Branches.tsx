@@ -37,7 +37,7 @@ function Against({ said, place }: Standing) {
   if (place === null) return <p role="status">{said}</p>;
   return (
     <p role="status">
-      <span class="differs" aria-hidden="true">
+      <span class="branch-difference" aria-hidden="true">
         ≠
       </span>{' '}
       {said}{' '}

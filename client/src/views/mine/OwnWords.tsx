@@ -15,7 +15,7 @@ export function OwnWords({
   const { decided = [] } = useScreen().app.status.value.nodes[node] ?? {};
   const { story } = runStrings.value;
   const open = observation.lastIndex - observation.commitIndex;
-  if (decided.length === 0 && open <= 0) return <p class="empty">{story.nothingWritten}</p>;
+  if (decided.length === 0 && open <= 0) return <p class="empty">{story.noCommands}</p>;
   return (
     <ol class="own-words">
       {decided.map((word, i) => (

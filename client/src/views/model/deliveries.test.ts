@@ -26,6 +26,13 @@ describe('two orders of delivery', () => {
     expect(compareOrders(column(1, 2, 3), column(1, 2, 3))).toEqual({ moved: new Set(), missing: [] });
   });
 
+  it('are equal if a node only delivers messages again after a restart', () => {
+    const [restarted, other] = [column(1, 2, 1, 2, 3), column(1, 2, 3)];
+    const reference = referenceOf([restarted, other]);
+    for (const own of [restarted, other])
+      expect(compareOrders(own, reference)).toEqual({ moved: new Set(), missing: [] });
+  });
+
   it('differ by the fewest that would have to move', () => {
     const { moved } = compareOrders(column(1, 2, 9, 3, 4), column(1, 2, 3, 4, 9));
     expect([...moved]).toEqual(['9']);

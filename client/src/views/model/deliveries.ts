@@ -44,10 +44,17 @@ export type Compared = {
   readonly missing: readonly Delivered[];
 };
 
-/** Compares a node's deliveries with those of `reference`. What only this node has is neither moved nor missing. */
+/** Returns the first delivery of each broadcast. A node that keeps no delivery log delivers a broadcast again after a restart. */
+export function firstDeliveries(column: readonly Delivered[]): readonly Delivered[] {
+  const first = new Map<string, Delivered>();
+  for (const each of column) if (!first.has(each.id)) first.set(each.id, each);
+  return [...first.values()];
+}
+
+/** Compares a node's first deliveries with those of `reference`. What only this node has is neither moved nor missing. */
 export function compareOrders(own: readonly Delivered[], reference: readonly Delivered[]): Compared {
   const placeThere = new Map(reference.map(({ id }, place) => [id, place]));
-  const common = own.flatMap(({ id }) => {
+  const common = firstDeliveries(own).flatMap(({ id }) => {
     const place = placeThere.get(id);
     return place === undefined ? [] : [{ id, place }];
   });
@@ -75,5 +82,7 @@ function longestRising(numbers: readonly number[]): ReadonlySet<number> {
 
 /** The column to compare the others with: of the node that has delivered most, the first of several. */
 export function referenceOf(columns: readonly (readonly Delivered[])[]): readonly Delivered[] {
-  return columns.reduce((most, column) => (column.length > most.length ? column : most), []);
+  return columns
+    .map(firstDeliveries)
+    .reduce((most, column) => (column.length > most.length ? column : most), []);
 }

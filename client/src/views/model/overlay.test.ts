@@ -47,9 +47,10 @@ describe('the way of a broadcast', () => {
 
   it('counts copies and hops; announcements are no copies', () => {
     let all: Spreads = new Map();
-    for (const event of [copy('m', 1), copy('m', 3), copy('m', 2), copy('m', 9, 0), copy('n', 1)])
+    for (const event of [copy('m', 0), copy('m', 2), copy('m', 1), copy('m', 9, 0), copy('n', 0)])
       all = withCopy(all, event, none);
     expect(all.get('m')).toEqual({ copies: 3, hops: 3, isUnsure: false, missedBefore: 0 });
+    expect(all.get('n')?.hops).toBe(1);
   });
 
   it('has a redundancy where all its copies are known, and else none: never one below zero', () => {

@@ -31,7 +31,8 @@ export function withCopy(
   const next = new Map(all).set(message, {
     ...known,
     copies: known.copies + 1,
-    hops: Math.max(known.hops, round),
+    // The sender's own copies are round 0, and have travelled one hop on arrival.
+    hops: Math.max(known.hops, round + 1),
   });
   forgetOldest(next, spreadsMax);
   return next;

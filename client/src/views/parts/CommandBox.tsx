@@ -65,9 +65,7 @@ export function CommandBox(props: { readonly title: string }) {
         </p>
       )}
       <ul class="results" aria-live="polite">
-        {screen.sent.value.map((sent) => (
-          <Result key={sent.key} sent={sent} />
-        ))}
+        {screen.pastOff() === null && screen.sent.value.map((sent) => <Result key={sent.key} sent={sent} />)}
       </ul>
     </form>
   );

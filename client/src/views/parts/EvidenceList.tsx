@@ -1,5 +1,6 @@
 import { useSignal } from '@preact/signals';
 import type { Evidence as Piece } from '../../api/types.js';
+import { commandsOf } from '../../story/index.js';
 import { runStrings } from '../../strings/index.js';
 import { written } from '../cover/written.js';
 import { type EvidenceRow, placeOf, rowsOf } from '../model/evidence.js';
@@ -74,7 +75,9 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
   return (
     <>
       <p class="evidence-says" role="status">
-        {text.says(sender, text.place(kind, a, b))}
+        {kind === 'pre-prepare' || kind === 'prepare'
+          ? text.conflicting(sender, kind.toUpperCase(), a, b)
+          : text.says(sender, text.place(kind, a, b))}
       </p>
       <p class="evidence-verdict">
         {piece.kind === 'signed' ? (
@@ -100,6 +103,7 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
           </tr>
         </thead>
         <tbody>
+          <RequestRow piece={piece} />
           {rowsOf(piece).map((row) => (
             <Row key={row.name} row={row} />
           ))}
@@ -122,6 +126,29 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
   );
 }
 
+/** Shows the commands behind two conflicting digests, if this tab has seen both proposals. */
+function RequestRow({ piece }: { readonly piece: Piece }) {
+  const { proposals } = useScreen().store.panels.value.story;
+  const text = runStrings.value.evidence;
+  const { a: view, b: sequence } = placeOf(piece.slot);
+  const digests = rowsOf(piece).find(({ name }) => name === 'digest')?.values ?? [];
+  const requests = digests.flatMap((digest) => {
+    const commands = commandsOf(proposals, view, sequence, digest);
+    return commands === null ? [] : [text.commands(commands.map(written))];
+  });
+  if (requests.length < 2) return null;
+  return (
+    <tr class="evidence-request">
+      <th scope="row">{text.request}</th>
+      {requests.map((request, i) => (
+        <td key={`${i}`}>
+          <strong>{request}</strong>
+        </td>
+      ))}
+    </tr>
+  );
+}
+
 function headsOf(piece: Piece, nameOf: (node: string) => string): { title: string; note: string | null }[] {
   const text = runStrings.value.evidence;
   if (piece.kind === 'unsigned')
@@ -140,7 +167,7 @@ function Row({ row }: { readonly row: EvidenceRow }) {
       <th scope="row">
         {runStrings.value.evidence.field(name)}
         {differs && (
-          <span class="mark" title={runStrings.value.evidence.differs}>
+          <span title={runStrings.value.evidence.differs}>
             {' '}
             ≠<span class="unseen">{runStrings.value.evidence.differs}</span>
           </span>

@@ -8,7 +8,7 @@ import { Sentence } from './Sentence.js';
 export function ProposeBox() {
   const screen = useScreen();
   const text = runStrings.value.propose;
-  const said = screen.said.value;
+  const said = screen.saidShown;
   const { title, why } = said === null ? { title: text.help, why: '' } : becomes(screen, said);
   return (
     <LineBox

@@ -2,12 +2,14 @@ import { valueText } from '@quorate/shared/store';
 import { useEffect, useState } from 'preact/hooks';
 import type { Choice } from '../../api/types.js';
 import { isolated, runStrings } from '../../strings/index.js';
+import { isQuestionPending } from '../ask/pending.js';
 import { WrittenWord } from '../cover/WrittenWord.js';
 import { written } from '../cover/written.js';
 import { holdersIn, tallyIn } from '../model/summaries.js';
 import { waitsFor } from '../model/waiting.js';
 import { quorumOf } from '../quorum.js';
 import { type Said, type Screen, useScreen } from '../screen.js';
+import { sayCommitted } from '../stage/say-committed.js';
 import { Button } from './Button.js';
 import { Check } from './icons.js';
 import { ownIsland } from './own-island.js';
@@ -21,7 +23,7 @@ export function SayWords() {
   const screen = useScreen();
   useSession(screen);
   const { ready } = screen.words;
-  const said = screen.said.value?.text;
+  const said = screen.saidShown?.text;
   return (
     <div class="say">
       <div class="say-ready">
@@ -79,7 +81,7 @@ export function OwnWord() {
 /** What became of the word that was said here last. It has its place before there is one: nothing moves under a finger. */
 export function Became() {
   const screen = useScreen();
-  const said = screen.said.value;
+  const said = screen.saidShown;
   const { title, why, isDone } = said === null ? nothingSaid(screen) : becomes(screen, said);
   return (
     <div class="panel became" role="status">
@@ -96,7 +98,7 @@ export function Became() {
 /** The same in one line, where there is little room: it is kept free, so that nothing moves under the pointer. */
 export function BecameLine() {
   const screen = useScreen();
-  const said = screen.said.value;
+  const said = screen.saidShown;
   const { title, why } = said === null ? { title: '', why: '' } : becomes(screen, said);
   return (
     <p class="became-line soft" role="status">
@@ -113,7 +115,7 @@ function nothingSaid(screen: Screen): Becomes {
 
 /** What became of a word, or keeps it waiting. */
 export function becomes(screen: Screen, { text: said, outcome }: Said): Becomes {
-  const { say: text, story, propose } = runStrings.value;
+  const { say: text, propose } = runStrings.value;
   const status = screen.app.status.value;
   const word = isolated(written(said));
   switch (outcome.type) {
@@ -126,12 +128,14 @@ export function becomes(screen: Screen, { text: said, outcome }: Said): Becomes 
     case 'chosen':
       return { title: choiceText(screen, said, outcome.choice), why: text.chosenWhy, isDone: true };
     case 'said': {
-      if (screen.kind === 'broadcast')
-        return { title: text.said(word), why: text.promises[status.protocol ?? ''] ?? '', isDone: false };
+      if (screen.kind === 'broadcast') {
+        const why = isQuestionPending(screen) ? '' : (text.promises[status.protocol ?? ''] ?? '');
+        return { title: text.said(word), why, isDone: false };
+      }
       const { voters, needed } = quorumOf(screen);
       // It took as many to decide it: what they last told may be older.
       const holders = Math.max(needed, holdersIn(status.nodes, voters, outcome.sequence));
-      return { title: text.decided(word), why: story.decidedWhy(holders, voters.length), isDone: true };
+      return { title: text.decided(word), why: sayCommitted(screen, holders), isDone: true };
     }
   }
 }

@@ -4,6 +4,7 @@ import { apartAfter, apartAt, type Contents, firstApart } from '../model/content
 import type { Column } from '../model/strip.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useScreen } from '../screen.js';
+import { violationOf } from './violation.js';
 
 /** By column, who holds something else there than most; columns where all hold the same are left out. */
 export type ApartBy = ReadonlyMap<number, ReadonlySet<string>>;
@@ -26,7 +27,12 @@ export function batchesApart(
   batches: Contents,
   members: readonly Member[],
 ): ApartBy {
-  return byColumn(columns, (sequence) => apartAt(batches, ids(members), sequence));
+  return byColumn(columns, (sequence) => {
+    // Byzantine replicas would make one correct replica look like the odd one out. If correct replicas differ, neither side is right.
+    const correct = ids(members.filter(({ id, lie }) => lie === null && batches.get(id)?.has(sequence)));
+    const isSplit = members.some(({ lie }) => lie !== null) && apartAt(batches, correct, sequence).size > 0;
+    return isSplit ? new Set(correct) : apartAt(batches, ids(members), sequence);
+  });
 }
 
 function ids(members: readonly Member[]): readonly string[] {
@@ -50,11 +56,18 @@ export function ApartLine(props: {
   const text = runStrings.value.apart;
   const first = firstApart(screen.store.panels.value[props.of], ids(props.members));
   if (first === null) return props.otherwise;
+  const isViolated = props.of === 'batches' && violationOf(screen) !== null;
   const who = first.nodes.map((id) => isolated(screen.nameOf(id)));
   return (
     <p class="entry-line apart-line" role="status">
       <span class="apart-mark">≠</span>{' '}
-      <Sentence text={(props.of === 'stores' ? text.entry : text.batch)(first.place, who)} />
+      <Sentence
+        text={
+          isViolated
+            ? text.diverged(first.place)
+            : (props.of === 'stores' ? text.entry : text.batch)(first.place, who)
+        }
+      />
     </p>
   );
 }

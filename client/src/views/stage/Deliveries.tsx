@@ -2,7 +2,13 @@ import { runStrings } from '../../strings/index.js';
 import { WrittenWord } from '../cover/WrittenWord.js';
 import { written } from '../cover/written.js';
 import { type Member, useCluster } from '../members.js';
-import { type Compared, compareOrders, type Delivered, referenceOf } from '../model/deliveries.js';
+import {
+  type Compared,
+  compareOrders,
+  type Delivered,
+  firstDeliveries,
+  referenceOf,
+} from '../model/deliveries.js';
 import { redundancy } from '../model/spreads.js';
 import { notShown } from '../model/tallies.js';
 import { SayNumbered } from '../parts/SayNumbered.js';
@@ -25,6 +31,10 @@ export function Deliveries() {
   const compared = columns.map(({ shown }) => compareOrders(shown, reference));
   const movedCount = compared.reduce((count, { moved }) => count + moved.size, 0);
   const missingCount = compared.reduce((count, { missing }) => count + missing.length, 0);
+  const repeatedCount = columns.reduce(
+    (count, { shown }) => count + shown.length - firstDeliveries(shown).length,
+    0,
+  );
   const { reports } = notShown(screen.store.panels.value.tallies);
   return (
     <section class="panel deliveries" aria-label={title}>
@@ -32,6 +42,7 @@ export function Deliveries() {
         <h2>{title}</h2>
         <p role="status">
           {reference.length === 0 ? text.note : verdictOf(movedCount, missingCount, reports)}
+          {repeatedCount > 0 && ` · ${text.repeatedCount(repeatedCount)}`}
         </p>
       </header>
       {reference.length === 0 ? (
@@ -114,19 +125,15 @@ function Order(props: Omit<ColumnProps, 'isWhole'>) {
   const screen = useScreen();
   const text = runStrings.value.deliveries;
   const { member, compared } = props;
+  const first = new Set(firstDeliveries(props.shown));
   return (
     <>
       <ol start={props.before + 1}>
-        {props.shown.map((each) => {
-          const isMoved = compared.moved.has(each.id);
+        {props.shown.map((each, place) => {
+          const look = !first.has(each) ? 'repeated' : compared.moved.has(each.id) ? 'moved' : '';
           return (
-            <li key={each.id}>
-              <Chip
-                each={each}
-                look={isMoved ? 'moved' : ''}
-                said={isMoved ? text.moved : ''}
-                isAgain={!props.isFirst}
-              />
+            <li key={props.before + place}>
+              <Chip each={each} look={look} said={look === '' ? '' : text[look]} isAgain={!props.isFirst} />
             </li>
           );
         })}
@@ -163,9 +170,9 @@ function Chip(props: {
       <span class="clip">
         <WrittenWord text={each.preview} isAgain={props.isAgain} />
       </span>
-      {look === 'moved' && (
-        <span class="mark" aria-hidden="true">
-          ↕
+      {(look === 'moved' || look === 'repeated') && (
+        <span class="delivery-mark" aria-hidden="true">
+          {look === 'moved' ? '↕' : '↻'}
         </span>
       )}
       {said !== '' && <span class="unseen">{said}</span>}

@@ -1,7 +1,8 @@
 import type { QuestionInfo } from '../../api/types.js';
-import { headlineOf, leadersOf, newsMs, replayOf, type Word } from '../../story/index.js';
+import { headlineOf, isRetried, leadersOf, newsMs, replayOf, type Word } from '../../story/index.js';
 import { isolated, pieces, runStrings } from '../../strings/index.js';
 import { AskControls } from '../ask/AskControls.js';
+import { isQuestionPending } from '../ask/pending.js';
 import { reasonOf, wordsOfQuestion } from '../ask/question-words.js';
 import { Branches } from '../branches/Branches.js';
 import { standingOf } from '../branches/standing.js';
@@ -15,9 +16,11 @@ import { quorumOf } from '../quorum.js';
 import { type Screen, useScreen } from '../screen.js';
 import { Moments } from './Moments.js';
 import { sayBroadcast } from './say-broadcast.js';
+import { sayCommitted } from './say-committed.js';
 import { sayCut } from './say-cut.js';
 import { sayDecision } from './say-decision.js';
 import { sayTwoStories } from './say-two-stories.js';
+import { sayViolation } from './say-violation.js';
 import { useAlarm } from './use-alarm.js';
 import { useIslands } from './use-islands.js';
 
@@ -63,7 +66,7 @@ function Ways() {
   );
 }
 
-type Said = { readonly text: string; readonly why: string };
+type Said = { readonly text: string; readonly why: string; readonly isViolation?: boolean };
 
 /** What happened, in one sentence that the last row can read, with its reason below. */
 export function Headline() {
@@ -74,11 +77,13 @@ export function Headline() {
   const alarm = useAlarm();
   const cutOff = useCutOff();
   const standing = standingOf(screen);
-  const said =
-    question === null ? (alarm ?? cutOff ?? sayNow(screen)) : sayOfQuestion(screen, question, alarm);
+  const said = sayHeadline(screen, alarm, cutOff);
   return (
     <section class="headline" aria-label={runStrings.value.story.title}>
-      <div class="headline-words" aria-live="polite">
+      <div
+        class={said?.isViolation === true ? 'headline-words violated' : 'headline-words'}
+        aria-live="polite"
+      >
         {said !== null && (
           <>
             <h1 title={plain(said.text)}>
@@ -97,6 +102,16 @@ export function Headline() {
       <Branches standing={standing} />
     </section>
   );
+}
+
+/** Chooses the headline. An agreement violation outranks all other news for the rest of the run. */
+export function sayHeadline(screen: Screen, alarm: Said | null, cutOff: Said | null): Said | null {
+  const question = screen.question.value;
+  const violation = sayViolation(screen);
+  const urgent = violation === null ? alarm : { ...violation, isViolation: true };
+  if (question !== null) return sayOfQuestion(screen, question, urgent);
+  const said = urgent ?? cutOff ?? sayNow(screen);
+  return said !== null && violation === null && isQuestionPending(screen) ? { ...said, why: '' } : said;
 }
 
 /** What a cut leaves of them: nobody can decide, or whoever leads reaches too few. As long as that is so, both sides can say something. */
@@ -137,7 +152,9 @@ function sayOfQuestion(screen: Screen, question: QuestionInfo, alarm: Said | nul
     return { text: ask, why: choices.map((choice, i) => `${choice.text}: ${last[i] ?? 0}`).join(' · ') };
   const all = last.reduce((sum, count) => sum + count, 0);
   const said = [
+    alarm?.isViolation === true ? alarm.text : '',
     reasonOf(screen, question),
+    isRetryShown(screen, question) ? runStrings.value.story.retried : '',
     all === 0 ? '' : text.told(last[right] ?? 0, all),
     first === null ? '' : text.toldFirst(first[right] ?? 0),
   ];
@@ -145,6 +162,13 @@ function sayOfQuestion(screen: Screen, question: QuestionInfo, alarm: Said | nul
     text: `${ask} ${isolated(choices[right]?.text ?? '')}.`,
     why: said.filter((each) => each !== '').join(' '),
   };
+}
+
+/** Returns whether the overwritten entry that the question was about is back in the log. */
+function isRetryShown(screen: Screen, { topic, about: [, , index, reign] }: QuestionInfo): boolean {
+  const { story } = screen.store.panels.value;
+  const word = story.waiting.get(`${index}/${reign}`);
+  return topic === 'is-struck' && word !== undefined && isRetried(story, word);
 }
 
 /** Where a screen is too narrow for a sentence, its end is read there. */
@@ -225,14 +249,15 @@ function sayLog(screen: Screen): Said | null {
     case 'two-stories':
       return sayTwoStories(screen, headline);
     case 'decided': {
-      const { word, count, holders } = headline;
-      return {
-        text: text.decided(...said(word)),
-        why: count === 1 ? text.decidedWhy(holders, of) : text.decidedInARow(count),
-      };
+      const { word, count, holders, isRetry } = headline;
+      const why = count === 1 ? sayCommitted(screen, holders) : text.decidedInARow(count);
+      return { text: text.decided(...said(word)), why: isRetry ? text.committedOnRetry : why };
     }
     case 'struck':
-      return { text: text.struck(name(headline.node), quote(headline.word.text)), why: text.struckWhy };
+      return {
+        text: text.struck(name(headline.node), quote(headline.word.text)),
+        why: headline.isRetried ? `${text.struckWhy} ${text.retried}` : text.struckWhy,
+      };
     case 'crashed': {
       const crashed = areGone(screen, headline.nodes) ? gone.nodes : text.crashed;
       return { text: crashed(headline.nodes.map(name)), why: text.upWhy(headline.up, of, needed) };

@@ -48,7 +48,11 @@ export function Moments({ differsAt }: { readonly differsAt: number | null }) {
         onInput={({ currentTarget }) => go(Number(currentTarget.value), true)}
       />
       {differsAt !== null && differsAt >= first && differsAt <= end && (
-        <span class="differs" aria-hidden="true" style={{ '--share': (differsAt - first) / shown.length }}>
+        <span
+          class="branch-difference"
+          aria-hidden="true"
+          style={{ '--share': (differsAt - first) / shown.length }}
+        >
           ≠
         </span>
       )}

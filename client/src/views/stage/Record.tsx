@@ -11,6 +11,7 @@ import { Deliveries } from './Deliveries.js';
 import { History } from './History.js';
 import { Logs } from './Logs.js';
 import { Sequences } from './Sequences.js';
+import { violationOf } from './violation.js';
 
 /** The half beside the cluster: what came of it all, and a line to add to it. */
 export function Record() {
@@ -83,17 +84,19 @@ export function Shown() {
 
 /** The ways in which it can be shown now. */
 function useViews(): readonly RecordView[] {
-  const { kind, store, app, nodes } = useScreen();
+  const screen = useScreen();
+  const { kind, store, app, nodes } = screen;
   if (kind !== 'log') return ['nodes'];
   // Where more have lied than the protocol bears, there is no one history.
-  const isOne = firstApart(store.panels.value.stores, nodes.value) === null;
+  const isOne = firstApart(store.panels.value.stores, nodes.value) === null && violationOf(screen) === null;
   return recordViews.filter(
     (view) =>
       ({
         history: isOne,
         nodes: true,
         said: store.panels.value.deliveries.size > 0,
-        together: app.status.value.takesPart,
+        // It shows the store as it is now.
+        together: app.status.value.takesPart && store.past.shown.value === null,
       })[view],
   );
 }

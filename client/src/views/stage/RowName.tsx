@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Member } from '../members.js';
 import { Crown } from '../parts/icons.js';
+import { LieMark } from '../parts/lie-marks.js';
 import { useScreen } from '../screen.js';
 import { reignVar } from '../theme.js';
 
@@ -23,6 +24,7 @@ export function RowName(props: {
         <span class={`dot ${member.look}`} style={{ '--reign': reignVar(member.tint) }} />
         <span class="clip">{member.name}</span>
         {props.isLeader && <Crown class="small" reign={member.tint} />}
+        {member.lie !== null && <LieMark />}
         {props.children}
       </button>
     </th>

@@ -168,8 +168,12 @@ function Reasons({ rule, screen }: { readonly rule: RuleVerdict; readonly screen
 /** Why a rule is broken, in one sentence; empty where it is not. */
 export function whyBroken(rule: RuleVerdict, safety: Judged, screen: Screen): string {
   const tooMany = tooManyLie(safety, screen);
+  return tooMany === null ? describeBreak(rule, screen) : `${tooMany}.`;
+}
+
+/** Describes the first conflict among the reports about a rule. Returns an empty string if there is none. */
+export function describeBreak(rule: RuleVerdict, screen: Screen): string {
   const [found] = rule.breaks;
-  if (tooMany !== null) return `${tooMany}.`;
   return found === undefined ? '' : reasonOf(rule, found, screen);
 }
 
@@ -194,6 +198,7 @@ function reasonOf({ kind }: RuleVerdict, { subject, sides }: Break, screen: Scre
     case 'one-value':
       return subject === '' ? reasons.decided(first, second) : reasons.accepted(last, first, second);
     case 'applied':
+      if (subject.startsWith('sequence ')) return reasons.committed(last, first, second);
       return reasons.applied(last, first, one.value.slice(0, 6), second, other.value.slice(0, 6));
     case 'prepared':
       return reasons.prepared(subject.split(' ')[0] ?? '', last, first, second);

@@ -3,6 +3,9 @@ import { isolated, runStrings } from '../../strings/index.js';
 import { quote } from '../cover/written.js';
 import type { Screen } from '../screen.js';
 
+/** Delay after the sender's crash before the headline explains what follows, in ms. A demonstration pauses for its question within this time. */
+const explanationDelayMs = 3_000;
+
 /** What to say of a broadcast now, and why it is so. */
 export function sayBroadcast(screen: Screen): { readonly text: string; readonly why: string } {
   const { store } = screen;
@@ -21,14 +24,17 @@ export function sayBroadcast(screen: Screen): { readonly text: string; readonly 
   }
   const { has, of } = headline;
   const [by, said] = [name(headline.origin), quote(headline.text)];
+  const crash = view.story.moments.findLast(({ kind }) => kind === 'crashed');
+  const mayExplain = store.localNowMs() - (crash?.seenMs ?? 0) >= explanationDelayMs;
+  const leftBehindWhy = mayExplain ? (text.leftBehindWhy[protocol ?? ''] ?? '') : '';
   switch (headline.kind) {
     case 'spreads':
       return headline.isGone
-        ? { text: text.leftBehind(by, said, has, of), why: text.leftBehindWhy[protocol ?? ''] ?? '' }
+        ? { text: text.leftBehind(by, said, has, of), why: leftBehindWhy }
         : { text: text.spreads(said, has, of), why: text.spreadsWhy[protocol ?? '']?.(by) ?? '' };
     case 'all-have':
       return { text: text.allHave(said), why: text.allHaveWhy(by, of) };
     case 'half-way':
-      return { text: text.halfWay(by, said, has, of - has), why: text.halfWayWhy };
+      return { text: text.halfWay(by, said, has, of - has), why: mayExplain ? text.halfWayWhy : '' };
   }
 }

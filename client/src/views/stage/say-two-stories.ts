@@ -15,7 +15,8 @@ export function sayTwoStories(
   const liar = isNamed(screen, node) ? name(node) : null;
   return {
     text: text.twoStories(liar, name(first.to), word(first) ?? '', name(second.to), word(second)),
-    why: text.twoStoriesWhy,
+    // Naming the leader's duty would identify the Byzantine node.
+    why: liar === null ? text.twoStoriesUnnamedWhy : text.twoStoriesWhy,
   };
 }
 

@@ -96,12 +96,15 @@ export class ReportJudge {
   #look(event: TraceEvent & { readonly type: 'state' }): void {
     const { slots } = event.observation;
     if (slots === undefined) return;
-    for (const { rule, claims } of this.#rules) {
-      if (rule.kind !== 'prepared') continue;
-      for (const { reign, sequence, digest, prepares } of slots.shown)
-        if (prepares >= slots.quorum)
-          claims.add(`${reign} ${sequence}`, digest, { nodes: [event.node], event: refOf(event) });
-    }
+    const claim = { nodes: [event.node], event: refOf(event) };
+    for (const { rule, claims } of this.#rules)
+      for (const { reign, sequence, digest, prepares, commits } of slots.shown) {
+        if (rule.kind === 'prepared' && prepares >= slots.quorum)
+          claims.add(`${reign} ${sequence}`, digest, claim);
+        // Stores report a digest only after a whole batch, so conflicting batches of different lengths leave no index to compare.
+        if (rule.kind === 'applied' && commits >= slots.quorum)
+          claims.add(`sequence ${sequence}`, digest, claim);
+      }
   }
 
   /** What the reports show, without those of `liars`. */

@@ -1,0 +1,71 @@
+import { expect, type Page } from '@playwright/test';
+import { quiet, test } from './support/live.js';
+import { openPanel } from './support/stage.js';
+import { entered, host, nth, openRoom, openTab } from './support/tabs.js';
+
+const phone = { width: 390, height: 844 };
+
+/** Checks that the evidence dialog shows the two conflicting statements side by side, one line each, within the window. */
+async function expectReadableEvidence(page: Page): Promise<void> {
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText(/signed two conflicting (PRE-)?PREPAREs/);
+  await expect(dialog.getByRole('row', { name: /^request/ })).toContainText('a null request');
+  const cells = await dialog.locator('tr.differs td').all();
+  expect(cells).toHaveLength(2);
+  for (const cell of cells) {
+    await expect(cell).toBeInViewport({ ratio: 0.99 });
+    expect(await cell.evaluate(({ clientWidth, clientHeight }) => clientWidth > clientHeight)).toBe(true);
+  }
+}
+
+test('two students who collude on their phones violate agreement, and the projector keeps showing it @full', async ({
+  browser,
+  server,
+}) => {
+  test.setTimeout(240_000);
+  const context = await browser.newContext(quiet);
+  const tabs = await openRoom(context, server.url, ['Prof', 'Ana', 'Ben', 'Cho']);
+  const [laptop, ana, ben, cho] = [host(tabs).page, nth(tabs, 1).page, nth(tabs, 2).page, nth(tabs, 3).page];
+  for (const page of [ana, ben, cho]) await page.setViewportSize(phone);
+  const { page: projector } = await openTab(
+    context,
+    `${server.url}/?room=${await host(tabs).code()}&watch=1`,
+  );
+  const ids = await Promise.all(tabs.map((tab) => tab.id()));
+  // Ana is the primary of view 0. The long timeout keeps a busy machine from deposing her.
+  const voters = [...ids.slice(1), ...ids.slice(0, 1)];
+  const options = { viewTimeoutMs: 16_000 };
+  await laptop.evaluate((how) => window.quorate.start(how), { protocol: 'pbft', voters, options });
+  await laptop.evaluate(() => window.quorate.pace.set(1));
+
+  for (const page of [ben, ana]) {
+    await page.getByRole('button', { name: 'Lie…' }).click();
+    await page.getByText(/more ways$/).click();
+    await page.getByRole('checkbox', { name: /^Conspires/ }).check();
+    await expect(page.getByText(/^It lies now/)).toBeVisible();
+  }
+  for (const page of [laptop, cho, projector])
+    expect(await page.evaluate(() => window.quorate.room().liars)).toEqual([]);
+
+  const expectViolation = async (page: Page): Promise<void> => {
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Agreement violated.');
+    await expect(page.locator('.headline-words')).toContainText(/has “pizza” but .+ Byzantine: Ana and Ben/);
+    await expect(page.locator('.disc.lying')).toHaveCount(2);
+  };
+  await cho.getByRole('button', { name: 'pizza', exact: true }).click();
+  await expectViolation(projector);
+  await expectViolation(laptop);
+  await ana.getByRole('button', { name: 'kimbap', exact: true }).click();
+  await expect(ana.getByText('Your kimbap is decided.')).toBeVisible();
+  await projector.reload();
+  await entered(projector);
+  await expectViolation(projector);
+
+  await openPanel(laptop, 'Safety');
+  await laptop.getByRole('button', { name: 'Show who' }).click();
+  await expectReadableEvidence(laptop);
+  await expectReadableEvidence(projector);
+  await laptop.setViewportSize(phone);
+  await expectReadableEvidence(laptop);
+  await context.close();
+});
