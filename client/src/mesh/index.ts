@@ -19,6 +19,7 @@ export type {
   MeshListener,
   ProofProblem,
   Scheduler,
+  SendOutcome,
   SignalPort,
   SignalWay,
   Tampering,

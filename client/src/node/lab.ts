@@ -411,6 +411,8 @@ export class Lab {
       case 'stepped':
         return takeOut(this.#steps, message.id)?.(message.error);
       case 'reached':
+        // The worker has paused itself. Record that, or `pace` would skip the command that resumes it as a duplicate.
+        this.pace(this.#pace.pace, true);
         return listener.onReached(message.run);
       case 'trace':
         return listener.onTrace(message.chunk);

@@ -572,6 +572,7 @@ export class Room {
     this.lies.tellReturned();
     this.answers.sendPending();
     this.lies.refreshCollusion();
+    this.#lab.reportReached();
   }
 
   #save(done: Done = reported): void {

@@ -87,3 +87,11 @@ test('nobody’s trace is followed while the overview of groups is shown', () =>
   groups.value = [{ own: false }, { own: false }] as unknown as readonly GroupInfo[];
   expect(looks.at(-1)).toBe('nothing');
 });
+
+test('the node selected in one run is not selected in the next', () => {
+  const { screen, look } = makeScreen();
+  screen.chosenNode.value = 'a';
+  look(null);
+  look('second');
+  expect(screen.chosenNode.value).toBeNull();
+});

@@ -373,6 +373,7 @@ export class Screen {
       () => {
         this.jumpedTo.value = null;
         this.chosenEntry.value = null;
+        this.chosenNode.value = null;
       },
     );
     onNext(

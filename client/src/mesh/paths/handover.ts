@@ -153,10 +153,9 @@ export class Handover {
     const since = exchange.sinceAcknowledged;
     since.frames += 1;
     since.bytes += frame.length;
-    if (since.frames >= ACKNOWLEDGE_AFTER.frames || since.bytes >= ACKNOWLEDGE_AFTER.bytes) {
-      exchange.sinceAcknowledged = { frames: 0, bytes: 0 };
-      this.#acknowledge(path);
-    }
+    const isDue = since.frames >= ACKNOWLEDGE_AFTER.frames || since.bytes >= ACKNOWLEDGE_AFTER.bytes;
+    // An acknowledgement that a full path refuses stays due: the peer may be unable to send more on a lane without it.
+    if (isDue && this.#acknowledge(path) !== 'overflow') exchange.sinceAcknowledged = { frames: 0, bytes: 0 };
     this.#context.onFrame(lane, frame);
   }
 
@@ -200,10 +199,10 @@ export class Handover {
     this.#context.onDown(reason);
   }
 
-  #acknowledge(path: PathName): void {
+  #acknowledge(path: PathName): SendOutcome {
     const { peerEpoch = null, received = zeros() } = this.#exchange ?? {};
     const mark = encodeMark({ kind: 'received', epoch: this.#epoch, yours: peerEpoch, counts: received });
-    this.#context.send(path, 'control', mark);
+    return this.#context.send(path, 'control', mark);
   }
 
   /** Answers whether the path has taken all. */

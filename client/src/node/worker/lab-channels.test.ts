@@ -1,62 +1,25 @@
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import { type ChannelPort, LabChannels } from './lab-channels.js';
-
-/** One end of a data channel. What comes before it is open is lost, as in browsers. */
-class End extends EventTarget implements ChannelPort {
-  binaryType = '';
-  bufferedAmountLowThreshold = 0;
-  bufferedAmount = 0;
-  readyState = 'connecting';
-  other: End | null = null;
-  sent = 0;
-
-  constructor(readonly clock: VirtualClock) {
-    super();
-  }
-
-  open(): void {
-    this.readyState = 'open';
-    this.dispatchEvent(new Event('open'));
-  }
-
-  send(message: Uint8Array): void {
-    const data = message.slice().buffer;
-    this.sent += 1;
-    this.clock.after(1, () => {
-      if (this.other?.readyState === 'open')
-        this.other.dispatchEvent(Object.assign(new Event('message'), { data }));
-    });
-  }
-
-  close(): void {
-    for (const end of [this, this.other]) {
-      if (end === null || end.readyState === 'closed') continue;
-      end.readyState = 'closed';
-      end.dispatchEvent(new Event('close'));
-    }
-  }
-}
+import { createChannel } from '../testing/virtual-channel.js';
+import { LabChannels } from './lab-channels.js';
 
 /** The workers of two tabs, a channel between them that nobody has opened, and what each was told. */
 function pair() {
   const clock = new VirtualClock();
   const heard: string[] = [];
-  const pages = { delayMs: 1 };
+  const pages = { delayMs: 1, isFull: false };
   const worker = (name: string): LabChannels =>
     new LabChannels({
       soon: (run) => clock.soon(run),
-      sendByPage: (to, frame) =>
-        clock.after(pages.delayMs, () => (to === 'a' ? a : b).receiveByPage(name, frame)),
+      schedule: (afterMs, run) => clock.after(afterMs, run),
+      sendByPage: (to, frame) => {
+        if (!pages.isFull) clock.after(pages.delayMs, () => (to === 'a' ? a : b).receiveByPage(name, frame));
+      },
       onFrame: (from, frame) => heard.push(`${name} heard ${frame.length} of ${from}`),
       onViolation: (from, { code }) => heard.push(`${name} was told ${code} by ${from}`),
     });
   const [a, b] = [worker('a'), worker('b')];
-  const connect = (): readonly [End, End] => {
-    const ends = [new End(clock), new End(clock)] as const;
-    [ends[0].other, ends[1].other] = [ends[1], ends[0]];
-    return ends;
-  };
+  const connect = () => createChannel(clock);
   return { clock, heard, pages, a, b, connect };
 }
 
@@ -156,4 +119,24 @@ test('what comes late over a channel that the other side has left for the pages 
   b.receiveByPage('a', new Uint8Array(20));
   clock.advance(10);
   expect(heard).toEqual(['b heard 20 of a']);
+});
+
+test('the handover completes when a full link loses its marker, however often', () => {
+  const { clock, heard, pages, a, b, connect } = pair();
+  pages.isFull = true;
+  const [atA, atB] = connect();
+  a.takeChannel('b', atA);
+  b.takeChannel('a', atB);
+  atA.open();
+  atB.open();
+  clock.advance(10);
+  a.send('b', new Uint8Array(20));
+  clock.advance(5_000);
+  expect(heard).toEqual([]);
+  pages.isFull = false;
+  clock.advance(1_000);
+  expect(heard).toEqual(['b heard 20 of a']);
+  const sent = atB.sent;
+  clock.advance(60_000);
+  expect(atB.sent).toBe(sent);
 });

@@ -8,8 +8,10 @@ const lowWaterBytes = 128 * 1024;
 const hello = Uint8Array.of(0);
 /** The last frame that a side sends by the pages before it takes the channel. No frame of a lab is so short. */
 const lastByPage = Uint8Array.of(0);
-/** Where that has not come after so many messages, a full link has lost it. */
+/** Maximum number of messages held for that marker. At this limit they are delivered without it. */
 const heldMessagesMax = 64;
+/** A full link can lose the marker, so a side that holds messages requests it again at this interval, by repeating its hello. */
+const markerRetryMs = 500;
 
 /** A data channel, as browsers have it. */
 export type ChannelPort = Pick<EventTarget, 'addEventListener'> & {
@@ -24,6 +26,7 @@ export type ChannelPort = Pick<EventTarget, 'addEventListener'> & {
 export type LabChannelsContext = {
   /** Runs at the end of the current turn. */
   readonly soon: (run: () => void) => void;
+  readonly schedule: (afterMs: number, run: () => void) => void;
   readonly sendByPage: (to: NodeId, frame: Uint8Array) => void;
   readonly onFrame: (from: NodeId, frame: Uint8Array) => void;
   readonly onViolation: (from: NodeId, violation: MeshViolation) => void;
@@ -130,13 +133,22 @@ export class LabChannels {
     const message = data instanceof ArrayBuffer ? new Uint8Array(data) : data;
     if (message instanceof Uint8Array && message.length === hello.length) {
       // The first greeting of this side may have come before the other had its end.
-      if (channel.isHeard) return;
-      channel.greet();
+      if (!channel.isHeard) channel.greet();
       channel.isHeard = true;
       return this.#context.sendByPage(peer, lastByPage);
     }
-    if (channel.held === null) this.#read(peer, channel, message);
-    else if (channel.held.push(message) >= heldMessagesMax) this.#release(peer, channel);
+    if (channel.held === null) return this.#read(peer, channel, message);
+    const count = channel.held.push(message);
+    if (count === 1) this.#retryMarker(peer, channel);
+    if (count >= heldMessagesMax) this.#release(peer, channel);
+  }
+
+  #retryMarker(peer: NodeId, channel: LabChannel): void {
+    this.#context.schedule(markerRetryMs, () => {
+      if (channel.held === null || this.#channels.get(peer) !== channel) return;
+      channel.greet();
+      this.#retryMarker(peer, channel);
+    });
   }
 
   #release(peer: NodeId, channel: LabChannel): void {

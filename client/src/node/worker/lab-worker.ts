@@ -33,8 +33,9 @@ const slowTraceLimits = {
 const recordInputs = { eventsMax: 8_192, bytesMax: 8 * 1024 * 1024 } as const;
 
 type Open = Extract<ToLab, { type: 'open' }>;
-/** All that follows `open`. */
-type LabOrder = Exclude<ToLab, Open>;
+type Frame = Extract<ToLab, { type: 'frame' }>;
+/** Commands from the page, which are processed in order once the disk is open. */
+type LabOrder = Exclude<ToLab, Open | Frame>;
 
 /** Everything that exists once the disk is open. */
 type Node = {
@@ -65,6 +66,7 @@ export class LabWorker {
     this.#ports = ports;
     this.#channels = new LabChannels({
       soon: (run) => ports.clock.soon(run),
+      schedule: (afterMs, run) => ports.clock.schedule(afterMs, run),
       sendByPage: (to, frame) => this.#network.sendByPage(to, frame, 'protocol'),
       // Before the disk is open nobody can have been heard.
       onFrame: (from, frame) => this.#node?.host.receive(from, frame),
@@ -77,6 +79,7 @@ export class LabWorker {
   /** Takes what the page tells. */
   receive(message: ToLab): void {
     if (message.type === 'open') this.#open(message);
+    else if (message.type === 'frame') this.#receiveFrame(message);
     else this.#handle(message);
   }
 
@@ -86,10 +89,18 @@ export class LabWorker {
     this.#ports.post({ type: 'failed', why: cause instanceof Error ? cause.message : String(cause) });
   }
 
+  /**
+   * Frames are never queued, so that a busy cluster cannot fill the memory of a slow node. The runtime drops those of a run that has not
+   * started, and protocols retransmit them. The channels must see every frame even then, because one of them is the handover marker.
+   */
+  #receiveFrame({ from, frame, isBulk }: Frame): void {
+    if (isBulk) this.#node?.host.receive(from, frame);
+    else this.#channels.receiveByPage(from, frame);
+  }
+
   #handle(order: LabOrder): void {
     if (this.#waiting === null) this.#takeOrder(order);
-    // Protocols repeat what is lost: frames of a busy cluster must not pile up before a slow disk. The page bounds all else.
-    else if (order.type !== 'frame') this.#waiting.push(order);
+    else this.#waiting.push(order);
   }
 
   /** Takes what was held back, until one of these orders makes the others wait again. */
@@ -253,9 +264,6 @@ export class LabWorker {
       case 'forgetKey':
         crypto.forget(message.node);
         return;
-      case 'frame':
-        if (message.isBulk) return host.receive(message.from, message.frame);
-        return this.#channels.receiveByPage(message.from, message.frame);
       case 'requests':
         for (const request of message.requests) this.#ask(host, request);
         return;

@@ -13,6 +13,7 @@ function pageNetwork() {
   const clock = virtualWorkerClock(time);
   const channels = new LabChannels({
     soon: (run) => clock.soon(run),
+    schedule: () => undefined,
     sendByPage: () => undefined,
     onFrame: () => undefined,
     onViolation: () => undefined,

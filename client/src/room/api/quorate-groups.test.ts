@@ -143,6 +143,7 @@ describe('what drives the lab', () => {
     await quorate.groups.split([[1, 2, 3].map(node)]);
     expect(orders).toEqual([
       [node(1), 'restart'],
+      [node(4), 'restart'],
       [node(1), 'restart'],
     ]);
     expect(changes.map(({ kind }) => kind)).toEqual(['start', 'split']);

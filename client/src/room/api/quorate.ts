@@ -68,7 +68,7 @@ import { RoomQuestions } from './questions.js';
 import { RoomAccess } from './room-access.js';
 import { findSpokesman } from './spokesman.js';
 import { checkStep } from './step-input.js';
-import { changeRoom, orderNode, restartCrashed, whenDone } from './when-done.js';
+import { changeRoom, orderNode, restartCrashed, restartForNewRun, whenDone } from './when-done.js';
 
 /** Refusals after which the voters are certainly as they were. */
 const votersAsBefore: ReadonlySet<QuorateErrorCode> = new Set([
@@ -209,8 +209,7 @@ export class Quorate implements QuorateApi {
     const found = startable(protocol);
     const chosen = checkVoters(room, voters, found.voters.min, found.voters.max);
     const run = newRun(room, document, found, { voters: chosen, options, group: null });
-    // A new cluster begins whole, whoever had crashed in the one before.
-    await restartCrashed(room, (node) => chosen.includes(node));
+    await restartForNewRun(room, chosen);
     await changeRoom(room, { kind: 'start', run });
     return run.id;
   }

@@ -30,3 +30,13 @@ export async function restartCrashed(room: Room, isMeant: (node: NodeId) => bool
   const restarts = await Promise.allSettled(crashed.map(({ id }) => orderNode(room, id, 'restart')));
   for (const restart of restarts) if (restart.status === 'rejected') throw restart.reason;
 }
+
+/** Restarts every crashed node, so that a new run begins with all of them. Rejects only if a voter is unreachable. */
+export async function restartForNewRun(room: Room, voters: readonly NodeId[]): Promise<void> {
+  await Promise.all([
+    restartCrashed(room, (node) => voters.includes(node)),
+    restartCrashed(room, (node) => !voters.includes(node)).catch((error: unknown) =>
+      console.warn('A crashed node without a vote could not be restarted:', error),
+    ),
+  ]);
+}

@@ -105,3 +105,14 @@ test('it gets one, too, where only the tab that does not decide had taken the re
     expect(ends).toEqual({ a: [65, 66], b: [65, 66] });
   }
 });
+
+test('a restarted node with the larger id requests a new channel, in case its peer missed the crash', () => {
+  const { a, b, ends, told, see, carry } = pages();
+  see('a', true);
+  see('b', true);
+  carry();
+  b.restarted('a');
+  for (const id of told.splice(0)) a.receive('b', id);
+  carry();
+  expect(ends).toEqual({ a: [65, 66], b: [65, 66] });
+});

@@ -45,6 +45,13 @@ export class LabChannels {
     tell(peer, id);
   }
 
+  /** Replaces the channel that ended with this tab's previous worker. The peer may have missed the crash and still be using it. */
+  restarted(peer: NodeId): void {
+    const id = this.#told.get(peer);
+    if (this.#decides(peer)) this.peerUp(peer);
+    else if (id !== undefined) this.#context.tell(peer, id);
+  }
+
   peerDown(peer: NodeId): void {
     // A number that this tab has told stands: the next number must be another.
     if (!this.#decides(peer)) this.#told.delete(peer);

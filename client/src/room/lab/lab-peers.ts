@@ -71,7 +71,7 @@ export class LabPeers {
 
   /** This tab's lab runs again, in a new worker. */
   restarted(): void {
-    for (const peer of this.#up) this.channels.peerUp(peer);
+    for (const peer of this.#up) this.channels.restarted(peer);
   }
 
   #hasFailed(peer: NodeId): boolean {

@@ -33,6 +33,8 @@ export class LabPlane {
   readonly lab: Lab | null;
   readonly peers: LabPeers;
   readonly #context: LabPlaneContext;
+  /** The step condition at which this tab's node last paused itself. */
+  #pausedAt: { readonly run: RunId; readonly serial: number } | null = null;
 
   constructor(context: LabPlaneContext) {
     const { mesh, plane, presence, document, self, createLab } = context;
@@ -94,6 +96,24 @@ export class LabPlane {
     });
   }
 
+  /** Reports that this node has paused at the run's step condition. Called periodically, since a report can be lost. */
+  reportReached(): void {
+    if (this.#pausedAt === null) return;
+    const { run, serial } = this.#pausedAt;
+    if (runOn(this.#document, run)?.until?.serial !== serial) return;
+    this.#context.plane.spread({ type: 'reached', run, serial });
+    this.reached(run, serial);
+  }
+
+  #onReached(run: RunId): void {
+    const document = this.#document;
+    const until = runOn(document, run)?.until ?? null;
+    this.#pausedAt = until && { run, serial: until.serial };
+    if (until !== null) return this.reportReached();
+    // The condition was cancelled, or its run stopped, before the worker processed that.
+    if (document !== null && this.lab !== null) followDocument(this.lab, document, this.#context.self);
+  }
+
   #listener(): LabListener {
     const { plane, presence, trace } = this.#context;
     return {
@@ -101,12 +121,7 @@ export class LabPlane {
         for (const { to, priority, frame } of frames) plane.sendLabFrame(to, frame, priority === 'bulk');
       },
       onWantLink: (peer, owner, wanted) => this.peers.want(peer, owner, wanted),
-      onReached: (run) => {
-        const until = runOn(this.#document, run)?.until ?? null;
-        if (until === null) return;
-        plane.spread({ type: 'reached', run, serial: until.serial });
-        this.reached(run, until.serial);
-      },
+      onReached: (run) => this.#onReached(run),
       onTrace: (chunk) => trace.own(chunk),
       onHeadlines: (headlines) => trace.ownHeadlines(headlines),
       onCrash: (why) => {

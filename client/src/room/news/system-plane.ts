@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { decodeValue, WireError } from '@quorate/shared/wire';
-import { type Lane, type Mesh, PeerBudgets } from '../../mesh/index.js';
+import { type Lane, type Mesh, PeerBudgets, type SendOutcome } from '../../mesh/index.js';
 import { refusalLimits } from '../tools/refusals.js';
 import {
   encodeRefusal,
@@ -105,9 +105,9 @@ export class SystemPlane {
   }
 
   /** To one that is linked, or nobody. */
-  send(to: NodeId, message: SystemMessage): void {
-    // A full lane loses messages. The next digest brings what was lost.
-    this.#mesh.send(to, 'control', encodeSystem(message));
+  send(to: NodeId, message: SystemMessage): SendOutcome {
+    // A full lane loses messages. The next digest repairs the document and the records; other senders check the outcome.
+    return this.#mesh.send(to, 'control', encodeSystem(message));
   }
 
   /** To every other tab of the room, over as many links as it takes. */

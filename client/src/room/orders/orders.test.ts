@@ -76,6 +76,7 @@ function sit(signer: Signer, version: RoomVersion, check: Verify = verify): Tab 
         said.push(message);
         if (message.type === 'order' || message.type === 'ordered')
           tabs.get(to)?.orders.receive(self, message);
+        return 'sent';
       },
     },
     links: {

@@ -1,6 +1,6 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
-import type { Scheduler } from '../../mesh/index.js';
+import type { Scheduler, SendOutcome } from '../../mesh/index.js';
 import type { Lab, LabOutcome } from '../../node/index.js';
 import type { Change } from '../document/changes.js';
 import type { Answer } from '../document/question.js';
@@ -31,6 +31,8 @@ const stepSentences = {
 } as const;
 /** Orders of others that are being carried out at one time. */
 const underWayMax = 64;
+/** Interval at which a reply that a full link has refused is sent again. Real ms. */
+const replyRetryMs = 250;
 
 export type OrdersContext = {
   readonly self: NodeId;
@@ -68,7 +70,7 @@ export class Orders {
       // In a large room news goes other ways than orders, and may come later.
       const document = context.document.version?.signed ?? null;
       context.plane.send(to, { type: 'news', document, tabs: [], wantsBack: false });
-      context.plane.send(to, { type: 'order', id, order });
+      return context.plane.send(to, { type: 'order', id, order });
     });
   }
 
@@ -112,18 +114,22 @@ export class Orders {
   /** Takes an order of a linked tab, or its answer to one of this tab's. */
   receive(from: NodeId, message: Received): void {
     if (message.type === 'ordered') return this.#unanswered.answer(from, message.id, message.error);
-    const answer: Done = (error) =>
-      this.#context.plane.send(from, {
+    const { plane, scheduler } = this.#context;
+    const reply = (error: QuorateError | null): SendOutcome =>
+      plane.send(from, {
         type: 'ordered',
         id: message.id,
         error: error === null ? null : { code: error.code, message: error.message.slice(0, 512) },
       });
-    if (this.#underWay >= underWayMax)
-      return answer(new QuorateError('busy', 'This tab has too many orders to carry out. Try again.'));
+    if (this.#underWay >= underWayMax) {
+      reply(new QuorateError('busy', 'This tab has too many orders to carry out. Try again.'));
+      return;
+    }
     this.#underWay += 1;
+    // Some commands have no timeout at their sender, so the reply is retried until the link accepts it or goes down.
     const carriedOut: Done = (error) => {
-      this.#underWay -= 1;
-      answer(error);
+      if (reply(error) === 'overflow') scheduler.after(replyRetryMs, () => carriedOut(error));
+      else this.#underWay -= 1;
     };
     // The version that gives them the right, or begins the run, may have come just before, and is still being checked.
     this.#context.document.settled(() => this.#carryOut(from, message.order, carriedOut));
@@ -190,7 +196,7 @@ export class Orders {
         done(code === null ? null : new QuorateError(code, stepSentences[code])),
       );
     if (action === 'crash') lab.crash(crashedByButton);
-    else {
+    else if (!lab.alive) {
       lab.restart();
       onRestart();
     }

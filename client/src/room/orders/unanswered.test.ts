@@ -10,7 +10,10 @@ let orders: Unanswered;
 
 beforeEach(() => {
   [clock, sent, answers] = [new VirtualClock(), [], []];
-  orders = new Unanswered(clock, (to, id, order) => sent.push({ to, id, order }));
+  orders = new Unanswered(clock, (to, id, order) => {
+    sent.push({ to, id, order });
+    return 'sent';
+  });
 });
 
 const crash: Order = { type: 'node', action: 'crash' };

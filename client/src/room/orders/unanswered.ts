@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { QuorateErrorCode } from '../../api/types.js';
-import type { Scheduler } from '../../mesh/index.js';
+import type { Scheduler, SendOutcome } from '../../mesh/index.js';
 import { type Order, type OrderAction, takesItsTime } from '../news/order.js';
 import type { Done } from '../tools/done.js';
 
@@ -16,14 +16,17 @@ export type OrderError = { readonly code: QuorateErrorCode; readonly message: st
 /** The orders that this tab has given to others: each is answered, or given up. */
 export class Unanswered {
   readonly #scheduler: Pick<Scheduler, 'after'>;
-  readonly #send: (to: NodeId, id: number, order: Order) => void;
+  readonly #send: (to: NodeId, id: number, order: Order) => SendOutcome;
   readonly #waiting = new Map<
     number,
     { readonly to: NodeId; readonly settle: (error: OrderError | null) => void }
   >();
   #lastId = 0;
 
-  constructor(scheduler: Pick<Scheduler, 'after'>, send: (to: NodeId, id: number, order: Order) => void) {
+  constructor(
+    scheduler: Pick<Scheduler, 'after'>,
+    send: (to: NodeId, id: number, order: Order) => SendOutcome,
+  ) {
     this.#scheduler = scheduler;
     this.#send = send;
   }
@@ -44,7 +47,8 @@ export class Unanswered {
     const cancel = takesItsTime(order)
       ? null
       : this.#scheduler.after(answerWithinMs, () => settle(unreachable('the tab did not answer')));
-    this.#send(to, id, order);
+    if (this.#send(to, id, order) === 'overflow')
+      settle({ code: 'busy', message: 'the link to it is congested. Try again in a moment.' });
   }
 
   /** A tab has said what came of an order. */
