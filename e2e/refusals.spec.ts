@@ -42,6 +42,12 @@ function withPlainHost(options: LaunchOptions): LaunchOptions {
   return { ...options, args: [...(options.args ?? []), plainHostArg] };
 }
 
+/** The outcome that is expected when a call that a node needs is refused. */
+function failureOf({ call, way }: Refusal): RegExp {
+  if (way === 'never') return /^still waiting$/;
+  return call === 'Worker' ? /^This tab’s node could not st$/ : /^This browser refuses[^,]+$/;
+}
+
 /** What somebody sees who opens a room. */
 async function outcomeOf(browser: Browser, url: string, refusal: Refusal): Promise<string> {
   const context = await browser.newContext({ ...quiet, bypassCSP: true });
@@ -55,6 +61,9 @@ async function outcomeOf(browser: Browser, url: string, refusal: Refusal): Promi
       () => {
         const said = document.querySelector('main [role=alert]')?.textContent ?? '';
         if (said !== '') return said.slice(0, 28);
+        // A call that never returns can't be told from a slow one. The timeouts of all fallbacks have passed by now.
+        const status = document.querySelector('main [role=status]')?.textContent ?? '';
+        if (status.includes('longer than usual') && performance.now() > 30_000) return 'still waiting';
         try {
           const { tabs } = window.quorate.room();
           return tabs.find((tab) => tab.self)?.lab === 'idle' ? 'in the room' : false;
@@ -91,7 +100,7 @@ for (const isPlain of [false, true])
         const { call, way } = refusal;
         const isNeeded = way !== 'once' && refusal.inWorker !== true && needed.includes(call);
         const isDisk = isPlain && way !== 'once' && refusal.inWorker === true && call.startsWith('IDB');
-        const expected = isNeeded || isDisk ? /^This browser (?:refuses|does not an)[^,]+$/ : /^in the room$/;
+        const expected = isNeeded || isDisk ? failureOf(refusal) : /^in the room$/;
         const outcome = await outcomeOf(browser, address.href, refusal);
         if (!expected.test(outcome))
           wrong.push(`${refusal.inWorker ? 'in the worker, ' : ''}${call} ${way}: ${outcome}`);

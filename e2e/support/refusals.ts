@@ -1,4 +1,4 @@
-import type { BrowserContext } from '@playwright/test';
+import type { BrowserContext, Page } from '@playwright/test';
 
 /**
  * What the page and its worker ask of the browser, any of which a browser may refuse: private windows, blocked site data, Lockdown Mode,
@@ -8,6 +8,8 @@ export type Refusal = {
   readonly call: string;
   /** `once`: the first call fails. `always`: each does. `never`: it is not answered. */
   readonly way: 'once' | 'always' | 'never';
+  /** Name of the `DOMException`. Default: `UnknownError`. */
+  readonly error?: string;
   /** So many calls are answered first. */
   readonly spared?: number;
   /** Calls of the lab's worker, which are those of its disk and its signatures; else the page's. */
@@ -15,7 +17,7 @@ export type Refusal = {
 };
 
 /** Has all pages of a context meet with a refusal from now on. Those of a worker take a context that bypasses the page's security policy. */
-export async function refuse(context: BrowserContext, refusal: Refusal): Promise<void> {
+export async function refuse(context: BrowserContext | Page, refusal: Refusal): Promise<void> {
   if (refusal.inWorker !== true) await context.addInitScript(breakCall, refusal);
   else await context.addInitScript(breakWorkers, `(${breakCall.toString()})(${JSON.stringify(refusal)});`);
 }
@@ -33,7 +35,7 @@ function breakWorkers(script: string): void {
 }
 
 /** Runs in the page, or in its worker, so it can use nothing from outside. */
-function breakCall({ call, way, spared = 0 }: Refusal): void {
+function breakCall({ call, way, spared = 0, error = 'UnknownError' }: Refusal): void {
   const parts = call.split('.');
   const last = parts.pop() ?? '';
   const owner = parts.reduce<unknown>((of, part) => Reflect.get(Object(of), part), globalThis);
@@ -47,7 +49,7 @@ function breakCall({ call, way, spared = 0 }: Refusal): void {
     calls += 1;
     return way === 'once' ? calls === spared + 1 : calls > spared;
   };
-  const refused = (): DOMException => new DOMException(`${call} was refused by a test`, 'UnknownError');
+  const refused = (): DOMException => new DOMException(`${call} was refused by a test`, error);
   if (found.get !== undefined) {
     const { get } = found;
     Object.defineProperty(owner, last, {

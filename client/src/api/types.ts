@@ -79,6 +79,7 @@ export const errorCodes = [
   'succeeded',
   'browser-refused',
   'browser-silent',
+  'worker-failed',
   'internal',
 ] as const;
 export type QuorateErrorCode = (typeof errorCodes)[number];

@@ -14,10 +14,12 @@ export class BrowserError extends Error {
   }
 }
 
-/** On a machine with more to do than it can, a database takes seconds to open. */
 const silentMs = 10_000;
 
-/** The answer, where it comes in time; else throws `browser-silent`. */
+/**
+ * Rejects with `browser-silent` unless the promise settles in time. Use it only where there is a fallback: on a busy device any request
+ * can take this long and still succeed.
+ */
 export function inTime<Answer>(answer: Promise<Answer>, withinMs = silentMs): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => reject(new BrowserError('browser-silent')), withinMs);
@@ -26,21 +28,21 @@ export function inTime<Answer>(answer: Promise<Answer>, withinMs = silentMs): Pr
 }
 
 /**
- * Asks the browser for something that can be asked twice, and does so where it fails: on a phone that wakes up, the next try is well. Throws
- * `BrowserError`. `onFailure` is called after each try that came to nothing.
+ * Makes an idempotent request and retries it once if it fails, as requests do on a phone that wakes up. There is no timeout. Calls
+ * `onFailure` after each failed attempt, and throws `BrowserError` after the second.
  */
 export async function ask<Answer>(
   request: () => Promise<Answer>,
   onFailure: () => void = () => undefined,
 ): Promise<Answer> {
   try {
-    return await inTime(request());
+    return await request();
   } catch (cause) {
     onFailure();
     if (cause instanceof BrowserError) throw cause;
   }
   try {
-    return await inTime(request());
+    return await request();
   } catch (cause) {
     onFailure();
     throw cause instanceof BrowserError ? cause : new BrowserError('browser-refused', cause);

@@ -1,7 +1,7 @@
 import { computed, effect, type Signal, signal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../api/error.js';
-import { BrowserError, inTime } from '../browser/index.js';
+import { inTime } from '../browser/index.js';
 import { isCheck } from '../check/index.js';
 import { browserPorts, createPageMesh, passing, Signaling, SignalingError } from '../mesh/index.js';
 import {
@@ -14,6 +14,7 @@ import {
   keptIdentities,
   Lab,
   type LabListener,
+  type NodeFailure,
 } from '../node/index.js';
 import {
   checkName,
@@ -48,6 +49,9 @@ type Seat = {
 
 /** The name of a page that only watches, for the server and the other tabs. */
 const watcherName = 'Watching';
+/** Start-up reports that it is slow after this time, and keeps waiting. */
+const slowStartMs = 5_000;
+const serverRetryMs = 1_000;
 
 function seatOf(claim: Claim, code: string): Seat {
   const { nodeId, name } = claim.identity;
@@ -84,16 +88,18 @@ function createLab({ identity, origin }: Claim, listener: LabListener, server: P
 export class LiveApp extends RoomSignals implements App {
   readonly page: Signal<'front' | 'joining' | 'room' | 'error'> = signal('front');
   readonly problem: Signal<Problem | null> = signal(null);
-  readonly progress: Signal<string | null> = signal(null);
+  /** What start-up is waiting for, if that is known. */
+  readonly #waitingFor: Signal<string | null> = signal(null);
+  readonly #isSlow = signal(false);
+  readonly progress = computed(
+    () => this.#waitingFor.value ?? (this.#isSlow.value ? strings.value.joining.slow : null),
+  );
+  readonly nodeFailure: Signal<NodeFailure | null> = signal(null);
   readonly #isPacketRefused = signal(false);
   /** The browser has refused to keep the room as it is now. */
   readonly #isUnkept = signal(false);
-  /** This node came back, and its disk did not open. */
-  readonly #isDiskShut = signal(false);
   readonly notice = computed<Notice | null>(() => {
-    const self = this.room.value?.tabs.find((tab) => tab.self);
     if (typeof RTCPeerConnection === 'undefined' && !this.#signaling.hasRelay) return 'no-links';
-    if (this.#isDiskShut.value && self?.lab === 'crashed') return 'disk-shut';
     if (this.#isUnkept.value) return 'not-kept';
     if (this.isMixed.value) return 'mixed-versions';
     return this.#isPacketRefused.value ? 'packet-too-large' : null;
@@ -131,7 +137,7 @@ export class LiveApp extends RoomSignals implements App {
       const name = checkName(typed);
       const fresh = await createIdentity();
       this.#signaling.proveBy(seatProver(fresh));
-      const { code } = await this.#signaling.open(name, fresh.nodeId);
+      const { code } = await this.#untilServerResponds(() => this.#signaling.open(name, fresh.nodeId));
       const claim = await this.#claim(code, name, fresh);
       const seat = seatOf(claim, code);
       const version = await found(claim, code);
@@ -180,6 +186,16 @@ export class LiveApp extends RoomSignals implements App {
     window.location.assign('./');
   }
 
+  async joinAsNewNode(): Promise<void> {
+    if (this.#claimed === null) return;
+    const { identity } = this.#claimed;
+    await this.#leaveRoom();
+    identity.release();
+    await forgetIdentity(identity.room, identity.name);
+    // The address names the room and the name.
+    window.location.reload();
+  }
+
   async #leaveRoom(): Promise<void> {
     this.#room?.leave();
     await this.#signaling.leave();
@@ -189,10 +205,12 @@ export class LiveApp extends RoomSignals implements App {
   async #enter(way: () => Promise<void>): Promise<void> {
     this.problem.value = null;
     this.page.value = 'joining';
+    const slowTimer = setTimeout(() => {
+      this.#isSlow.value = true;
+    }, slowStartMs);
     try {
       await this.#server.found;
       await way();
-      this.progress.value = null;
       // It may be over before it has begun: the first tab met tells that the room has ended.
       this.page.value = this.problem.value === null ? 'room' : 'error';
     } catch (cause) {
@@ -202,6 +220,26 @@ export class LiveApp extends RoomSignals implements App {
       // What has failed on the way in may fail on the way out.
       await this.#giveUpClaim().catch((left: unknown) => console.warn('Something was left behind:', left));
       throw error;
+    } finally {
+      clearTimeout(slowTimer);
+      this.#isSlow.value = false;
+      this.#waitingFor.value = null;
+    }
+  }
+
+  /** Repeats a request for as long as the server is unreachable. A timeout may only mean that this device or the network is slow. */
+  async #untilServerResponds<Response>(request: () => Promise<Response>): Promise<Response> {
+    for (;;) {
+      try {
+        const response = await request();
+        this.#waitingFor.value = null;
+        return response;
+      } catch (error) {
+        if (!(error instanceof SignalingError && error.code === 'unreachable')) throw error;
+      }
+      this.#waitingFor.value = strings.value.joining.noServer;
+      await new Promise((resolve) => setTimeout(resolve, serverRetryMs));
+      this.#signaling.extendTimeouts();
     }
   }
 
@@ -211,10 +249,11 @@ export class LiveApp extends RoomSignals implements App {
       name,
       ...(fresh === undefined ? {} : { fresh }),
       onWaiting: ({ name: waitingFor, remainingMs }) => {
-        this.progress.value = strings.value.joining.waiting(waitingFor, Math.ceil(remainingMs / 1000));
+        this.#waitingFor.value = strings.value.joining.waiting(waitingFor, Math.ceil(remainingMs / 1000));
       },
       onSucceeded: () => this.#end(strings.value.joining.succeeded),
     });
+    this.#waitingFor.value = null;
     return this.#claimed;
   }
 
@@ -251,7 +290,9 @@ export class LiveApp extends RoomSignals implements App {
   /** The room goes on without this tab, or not at all. Who ended stays to tell those that come back later. */
   async #over(why: 'ended' | 'removed', changedAtMs: number): Promise<void> {
     // The user may reload the page as soon as they read it, and would find the room going on.
-    await this.#storage.settled();
+    await inTime(this.#storage.settled()).catch((cause: unknown) =>
+      console.warn('The room is not saved yet:', cause),
+    );
     this.problem.value = { code: why, message: '', atMs: why === 'ended' ? changedAtMs : null };
     this.page.value = 'error';
     if (why === 'removed') await this.#leaveRoom();
@@ -262,7 +303,8 @@ export class LiveApp extends RoomSignals implements App {
     this.#signaling.proveBy(seatProver(proves));
     try {
       const request = { code, name, nodeId, watch: claim === null, known };
-      const { members } = await this.#signaling.join(request);
+      const join = () => this.#signaling.join(request);
+      const { members } = await (known ? join() : this.#untilServerResponds(join));
       if (known || !isCheck(members, nodeId)) return true;
       await this.#signaling.leave();
       throw new QuorateError('is-check', strings.value.errors['is-check']);
@@ -302,11 +344,12 @@ export class LiveApp extends RoomSignals implements App {
       },
       save: (toKeep, done) => {
         if (watching) return done(null);
-        this.#storage.save({ ...toKeep, node: self, byLink: hostKey !== null }).then(
-          () => {
-            this.#isUnkept.value = false;
-            done(null);
-          },
+        const saved = this.#storage.save({ ...toKeep, node: self, byLink: hostKey !== null }).then(() => {
+          this.#isUnkept.value = false;
+        });
+        // A slow save is reported, and the notice goes away when it completes.
+        inTime(saved).then(
+          () => done(null),
           (cause: unknown) => {
             this.#isUnkept.value = true;
             done(asQuorateError(cause));
@@ -339,18 +382,14 @@ export class LiveApp extends RoomSignals implements App {
   async #opened(room: Room, isReturning: boolean): Promise<void> {
     const { lab } = room;
     if (lab === null) return;
-    try {
-      await inTime(new Promise<void>((done) => lab.opened(done)));
-      if (lab.alive) return;
-      // Who was here before comes in all the same, to drive the room, or to restart the node.
-      if (isReturning) this.#isDiskShut.value = true;
-      else throw new BrowserError('browser-refused', 'the node’s disk did not open');
-    } catch (cause) {
-      room.halt();
-      this.#room = null;
-      await this.#signaling.leave();
-      throw cause;
-    }
+    await new Promise<void>((done) => lab.opened(done));
+    const { failure } = lab;
+    // A returning tab enters with its node crashed: it can still run the room, restart the node or join as a new one.
+    if (failure === null || isReturning) return;
+    room.halt();
+    this.#room = null;
+    await this.#signaling.leave();
+    throw new QuorateError(failure.isDiskUnreadable ? 'browser-refused' : 'worker-failed', failure.why);
   }
 
   #connect(room: Room): void {
@@ -362,6 +401,11 @@ export class LiveApp extends RoomSignals implements App {
       console.warn(`The server: ${error.message}`);
     });
     room.setServer(this.#signaling.state);
+    const showFailure = (): void => {
+      this.nodeFailure.value = room.lab?.failure ?? null;
+    };
+    room.onChange(showFailure);
+    showFailure();
     this.follow(room);
     // The server may go at any time, and take the page's files along.
     if (room.lab !== null) keepWorker();

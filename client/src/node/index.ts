@@ -15,4 +15,5 @@ export {
   type WorkerEvents,
   type WorkerPort,
 } from './lab.js';
+export type { NodeFailure } from './worker/messages.js';
 export type { TraceChunk } from './worker/trace-writer.js';

@@ -12,7 +12,7 @@ import type { WireErrorCode } from '@quorate/shared/wire';
 import type { Scheduler } from '../mesh/index.js';
 import type { StoredKeys } from './keys/index.js';
 import { Watches } from './watches.js';
-import type { FromLab, LabRequest, LabRun, OutFrame, ToLab } from './worker/messages.js';
+import type { FromLab, LabRequest, LabRun, NodeFailure, OutFrame, ToLab } from './worker/messages.js';
 import type { TraceChunk } from './worker/trace-writer.js';
 
 /** Requests that may wait for an answer, as many as a host holds open; beyond, `busy`. */
@@ -102,6 +102,7 @@ export class Lab {
   #nextRequest = 1;
   #asked: LabRequest[] = [];
   #hasDisk = false;
+  #failure: NodeFailure | null = null;
   #untilOpen: (() => void)[] = [];
   #life = 0;
 
@@ -112,6 +113,11 @@ export class Lab {
 
   get alive(): boolean {
     return this.#worker !== null;
+  }
+
+  /** Why the worker stopped by itself. Null while it runs, and after a deliberate crash. */
+  get failure(): NodeFailure | null {
+    return this.#failure;
   }
 
   /** Calls back as soon as the disk has been open, or the worker has ended. */
@@ -349,10 +355,11 @@ export class Lab {
         if (this.#worker === worker) this.#takeMessage(message);
       },
       onError: (why) => {
-        if (this.#worker === worker) this.crash(why);
+        if (this.#worker === worker) this.#fail({ why, isDiskUnreadable: false });
       },
     });
     this.#worker = worker;
+    this.#failure = null;
     this.#post(this.#opening());
     this.#post({ type: 'pace', ...this.#pace });
     this.#post({ type: 'read', isRead: this.#isRead });
@@ -365,6 +372,11 @@ export class Lab {
     for (const [run, spec] of this.#lies) this.#post({ type: 'lie', run, spec });
     for (const run of this.#runs.values()) this.#post({ type: 'run', run });
     if (this.#pausesAt !== null) this.#post({ type: 'pauseAt', ...this.#pausesAt });
+  }
+
+  #fail(failure: NodeFailure): void {
+    this.#failure = failure;
+    this.crash(failure.why);
   }
 
   #post(message: ToLab): void {
@@ -419,7 +431,7 @@ export class Lab {
       case 'headlines':
         return listener.onHeadlines(message);
       case 'failed':
-        return this.crash(message.why);
+        return this.#fail(message);
       case 'violation':
         return listener.onViolation(message.from, message.code, message.why);
     }

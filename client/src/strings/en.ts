@@ -63,13 +63,23 @@ export const en = {
     waiting: (name: string, seconds: number) =>
       `A tab may still be ${name} here. If it does not answer within ${seconds} s, this one takes its place.`,
     succeeded: 'Another tab has taken over as this node while this one slept. Use that one.',
+    slow: 'This is taking longer than usual. Still waiting… If nothing happens, close other tabs and reload.',
+    noServer:
+      'The server is not responding. Still trying… Check your network, and that the server is running.',
+  },
+
+  nodeFailure: {
+    stopped: 'This node stopped because of an error.',
+    diskUnreadable:
+      'This node’s disk is unreadable. Try restarting it, or discard its data and join as a new node.',
+    hostWarning: 'A new node will not be the host of this room.',
+    restart: 'Restart node',
+    joinAsNew: 'Join as a new node',
   },
 
   notices: {
     'no-links':
       'This browser can’t reach other tabs: it has no WebRTC, and the server does not relay. Use another browser.',
-    'disk-shut':
-      'This node’s disk did not open. Press Restart, or leave, and join under another name: you are a new node then.',
     'not-kept': 'This browser does not keep the room any more. Leave a tab open until the lesson ends.',
     'mixed-versions': 'Another tab here is older or newer than this one. Reload both.',
     'packet-too-large': 'This tab sent the server too much at once and was cut off for a moment.',

@@ -45,7 +45,8 @@ export const errorsEn = {
   'version-mismatch': 'This page is older or newer than the server. Reload it.',
   succeeded: 'This node goes on in another tab. This one has stopped.',
   'browser-refused':
-    'This browser refuses what a node needs: to keep data, and to run a worker. Allow site data (cookies) for this address, or try a window that is not private. Then reload. Watching works without.',
+    'This browser refuses to store data for this page. Allow site data (cookies) for this address, free some disk space, or try a window that is not private. Then reload. Watching works without storage.',
+  'worker-failed': 'This tab’s node could not start. Reload the tab, or try another browser.',
   'browser-silent':
     'This browser does not answer the page. Close its other windows, or start it again, and reload.',
   internal: 'Something went wrong in this tab. Reload it.',

@@ -6,6 +6,7 @@ import { Front } from './front/Front.js';
 import { keepAwake } from './keep-awake.js';
 import { Lobby } from './lobby/Lobby.js';
 import { Button } from './parts/Button.js';
+import { NodeFailureNotice } from './parts/NodeFailureNotice.js';
 import { Overlay } from './parts/Overlay.js';
 import { Reopened } from './parts/Reopened.js';
 import { Preferences, TopBar } from './parts/TopBar.js';
@@ -66,6 +67,7 @@ export function Root(props: { readonly screen: Screen }) {
       {isWall && <RunScreen view="replays" />}
       {isRoom && <IntroductionsLine app={screen.app} />}
       {isRoom && <Reopened />}
+      {isRoom && <NodeFailureNotice />}
       {isAstray && screen.app.page.value === 'room' ? <Astray /> : <Page app={screen.app} />}
       {isRoom && screen.question.value?.phase === 'closed' && screen.hasAsked && (
         <RunScreen view="answering" />

@@ -12,6 +12,7 @@ import type {
   Shown,
   Status,
 } from '../api/types.js';
+import type { NodeFailure } from '../node/index.js';
 import type { RecordedRun } from '../recordings/index.js';
 
 /** A fault that is on, and how many messages it has touched. */
@@ -35,10 +36,10 @@ export type Problem = {
 };
 
 /**
- * Something that people should know and that stops nothing: a browser that links to nobody, a disk that did not open, a room that is not kept, a tab of
+ * Something that people should know and that stops nothing: a browser that links to nobody, a room that is not kept, a tab of
  * another version, a packet that the server refused.
  */
-export type Notice = 'no-links' | 'disk-shut' | 'not-kept' | 'mixed-versions' | 'packet-too-large';
+export type Notice = 'no-links' | 'not-kept' | 'mixed-versions' | 'packet-too-large';
 
 /** An exercise of a class of one, as far as it has come. Names are those of its texts. */
 export type Exercising = {
@@ -164,6 +165,10 @@ export interface App {
   readonly problem: ReadonlySignal<Problem | null>;
   /** Shown above the page, in the room. */
   readonly notice: ReadonlySignal<Notice | null>;
+  /** Why this tab's node stopped by itself, or null. Absent where nodes are not real. */
+  readonly nodeFailure?: ReadonlySignal<NodeFailure | null>;
+  /** Discards this tab's identity and disk, and joins the room again under the same name. */
+  joinAsNewNode?(): Promise<void>;
   /** The thing that joining waits for, in words; null when it does not wait. */
   readonly progress: ReadonlySignal<string | null>;
   readonly room: ReadonlySignal<RoomInfo | null>;

@@ -58,6 +58,8 @@ export type SignalingOptions = {
   readonly timeoutMs?: number;
 };
 
+const timeoutMaxMs = 64_000;
+
 /** Makes the proof that this node's key is at hand on a connection. */
 export type SeatProver = (connection: string) => Promise<SeatProof>;
 
@@ -81,7 +83,7 @@ function check<Schema extends v.GenericSchema>(
  */
 export class Signaling {
   #socket: SignalingSocket;
-  readonly #timeoutMs: number;
+  #timeoutMs: number;
   readonly #members = new Map<string, Member>();
   readonly #stateListeners = new Listeners<[SignalingState]>();
   readonly #memberListeners = new Listeners<[readonly Member[]]>();
@@ -134,6 +136,12 @@ export class Signaling {
   /** What a link is to be made with now. The server tells it with the seat, and again before TURN credentials expire. */
   get iceServers(): readonly IceServer[] {
     return this.#iceServers;
+  }
+
+  /** Doubles the timeouts for connecting and for requests, up to a limit, so that a retry succeeds on a slow device or network. */
+  extendTimeouts(): void {
+    this.#timeoutMs = Math.min(2 * this.#timeoutMs, timeoutMaxMs);
+    this.#socket.io.timeout(this.#timeoutMs);
   }
 
   /** From now on this tab proves to the server that it is its node, so that nobody else can take its seat. */

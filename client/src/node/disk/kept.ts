@@ -1,13 +1,16 @@
 import { hasIndexedDbDisk, removeIndexedDbDisk } from './database.js';
 import { hasOpfsDisk, removeOpfsDisk } from './opfs-folder.js';
 
-/** Whether this browser keeps a disk that says it is node `nodeId`'s: without one, the node can't come back. */
+/**
+ * Returns whether this browser has a disk of this node, and rejects if that cannot be determined. IndexedDB is checked first, so that a
+ * node that fell back to it does not depend on OPFS.
+ */
 export async function hasDisk(nodeId: string): Promise<boolean> {
-  return (await hasOpfsDisk(nodeId)) || (await hasIndexedDbDisk(nodeId));
+  return (await hasIndexedDbDisk(nodeId)) || (await hasOpfsDisk(nodeId));
 }
 
 /** Removes a node's disk, wherever it is. Throws `DiskError` `held` when it is open. */
 export async function removeDisk(nodeId: string): Promise<void> {
-  await removeOpfsDisk(nodeId);
   await removeIndexedDbDisk(nodeId);
+  await removeOpfsDisk(nodeId);
 }

@@ -16,4 +16,6 @@ export type OpenDiskOptions = {
   readonly fence?: DiskFence | null;
   /** Fails with `lost` instead of making a new disk. */
   readonly mustExist?: boolean;
+  /** How long to wait for another worker to release the OPFS files. Default: 2 s. */
+  readonly heldTimeoutMs?: number;
 };

@@ -6,7 +6,7 @@ import { headerBytes, readHeader } from './wal-header.js';
 export const rootName = 'quorate-disks';
 export const fileNames = ['log-0', 'log-1'] as const;
 
-/** Whether there is a disk of this node, by its own header; on any thread. */
+/** Returns whether this node has a disk, even a damaged one. Rejects if OPFS is unavailable. Works on any thread. */
 export async function hasOpfsDisk(nodeId: string): Promise<boolean> {
   const directory = await findDirectory(nodeId);
   if (directory === null) return false;
@@ -14,6 +14,7 @@ export async function hasOpfsDisk(nodeId: string): Promise<boolean> {
     const handle = await unlessMissing(directory.getFileHandle(name));
     if (handle === null) continue;
     const file = await handle.getFile();
+    if (file.size > headerBytes) return true;
     const header = readHeader(new Uint8Array(await file.slice(0, headerBytes).arrayBuffer()));
     if (header?.owner === nodeId) return true;
   }
@@ -22,7 +23,10 @@ export async function hasOpfsDisk(nodeId: string): Promise<boolean> {
 
 /** Removes a node's disk. Throws `DiskError` `held` when it is open. */
 export async function removeOpfsDisk(nodeId: string): Promise<void> {
-  const root = await findRoot();
+  const root = await findRoot().catch((cause: unknown) => {
+    console.warn('OPFS is unavailable, so nothing is removed from it:', cause);
+    return null;
+  });
   if (root === null) return;
   try {
     await unlessMissing(root.removeEntry(nodeId, { recursive: true }));
@@ -33,12 +37,8 @@ export async function removeOpfsDisk(nodeId: string): Promise<void> {
 
 async function findRoot(): Promise<FileSystemDirectoryHandle | null> {
   if (!isSecureContext || typeof navigator.storage?.getDirectory !== 'function') return null;
-  const storage = await navigator.storage.getDirectory().catch((error: unknown) => {
-    // Some private windows have no such storage. Any other failure must not pass for a node that has lost its disk.
-    if (nameOf(error) === 'SecurityError') return null;
-    throw error;
-  });
-  return storage && unlessMissing(storage.getDirectoryHandle(rootName));
+  const storage = await navigator.storage.getDirectory();
+  return unlessMissing(storage.getDirectoryHandle(rootName));
 }
 
 async function findDirectory(nodeId: string): Promise<FileSystemDirectoryHandle | null> {

@@ -1,5 +1,5 @@
 import { DiskError, GroupDisk } from '@quorate/shared/host';
-import { inTime } from '../../browser/index.js';
+import { ask, inTime } from '../../browser/index.js';
 import { defer } from './defer.js';
 import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';
 import { fileNames, nameOf, rootName, unlessMissing } from './opfs-folder.js';
@@ -7,14 +7,18 @@ import { openWal, type WalFile, type WalFiles } from './wal.js';
 
 /** A killed holder's handles are free after some 5 ms, a closed tab's after 30-100 ms. */
 const heldRetryMs = 10;
-const heldTimeoutMs = 2_000;
-/** Files that take longer to open are of no use for a node. */
+const defaultHeldTimeoutMs = 2_000;
+/** A new node uses IndexedDB if OPFS takes longer than this. An existing disk has no alternative, and so no timeout. */
 const answerMs = 5_000;
 
-/** Whether this worker can open files synchronously: in a secure context, and not in every private window. */
-export async function isOpfsSupported(): Promise<boolean> {
+/** Returns whether this worker has the API for synchronous file access, which needs a secure context. */
+export function hasOpfsApi(): boolean {
   if (!isSecureContext || typeof navigator.storage?.getDirectory !== 'function') return false;
-  if (!('createSyncAccessHandle' in FileSystemFileHandle.prototype)) return false;
+  return 'createSyncAccessHandle' in FileSystemFileHandle.prototype;
+}
+
+/** Returns whether a new disk can be put in OPFS. Private windows may have the API and reject every call. */
+export function isOpfsAvailable(): Promise<boolean> {
   return inTime(navigator.storage.getDirectory(), answerMs).then(
     () => true,
     () => false,
@@ -26,7 +30,9 @@ export async function isOpfsSupported(): Promise<boolean> {
  * `DiskError`: `held` when another worker has it open for longer than a holder takes to die, `lost`, `corrupt`, `io`.
  */
 export async function openOpfsDisk(nodeId: string, options: OpenDiskOptions = {}): Promise<OpenedDisk> {
-  const handles = await openHandles(nodeId, options.mustExist ?? false);
+  const handles = await openHandles(nodeId, options).catch((error: unknown) => {
+    throw error instanceof DiskError ? error : new DiskError('io', 'the disk could not be opened', error);
+  });
   const files: WalFiles = [walFile(handles[0]), walFile(handles[1])];
   const release = (): void => {
     for (const handle of handles) handle.close();
@@ -63,14 +69,14 @@ export async function openOpfsDisk(nodeId: string, options: OpenDiskOptions = {}
 
 type Handles = readonly [FileSystemSyncAccessHandle, FileSystemSyncAccessHandle];
 
-async function openHandles(nodeId: string, mustExist: boolean): Promise<Handles> {
-  const storage = await navigator.storage.getDirectory();
+async function openHandles(nodeId: string, options: OpenDiskOptions): Promise<Handles> {
+  const storage = await ask(() => navigator.storage.getDirectory());
   const root = await storage.getDirectoryHandle(rootName, { create: true });
-  const directory = await unlessMissing(root.getDirectoryHandle(nodeId, { create: !mustExist }));
+  const directory = await unlessMissing(root.getDirectoryHandle(nodeId, { create: !options.mustExist }));
   if (directory === null) throw new DiskError('lost', `the disk of node ${nodeId} is gone`);
-  const first = await openHandle(directory, fileNames[0], nodeId);
+  const first = await openHandle(directory, fileNames[0], nodeId, options);
   try {
-    return [first, await openHandle(directory, fileNames[1], nodeId)];
+    return [first, await openHandle(directory, fileNames[1], nodeId, options)];
   } catch (error) {
     first.close();
     throw error;
@@ -81,12 +87,14 @@ async function openHandle(
   directory: FileSystemDirectoryHandle,
   name: string,
   nodeId: string,
+  { mustExist = false, heldTimeoutMs = defaultHeldTimeoutMs }: OpenDiskOptions,
 ): Promise<FileSystemSyncAccessHandle> {
   const file = await directory.getFileHandle(name, { create: true });
   const deadlineMs = performance.now() + heldTimeoutMs;
   for (;;) {
     try {
-      return await inTime(file.createSyncAccessHandle(), answerMs);
+      const handle = file.createSyncAccessHandle();
+      return await (mustExist ? handle : inTime(handle, answerMs));
     } catch (error) {
       if (nameOf(error) !== 'NoModificationAllowedError' && nameOf(error) !== 'InvalidStateError') {
         throw new DiskError('io', 'the disk could not be opened', error);

@@ -96,7 +96,7 @@ async function become(name: string, hold: Hold, options: ClaimOptions): Promise<
   const kept = await identities.use((database) => database.get('identities', [room, name]));
   if (kept !== undefined && fresh !== undefined && kept.nodeId !== fresh.nodeId)
     await removeDisk(kept.nodeId);
-  const returns = kept !== undefined && fresh === undefined && (await ask(() => hasDisk(kept.nodeId)));
+  const returns = kept !== undefined && fresh === undefined && (await mayHaveDisk(kept.nodeId));
   // A key that can't be used now is no reason to become another node.
   if (returns) await ask(() => signWith(kept, new Uint8Array(1)));
   const { publicKey, privateKey } = returns ? kept : (fresh?.keys ?? (await newKeys()));
@@ -110,6 +110,14 @@ async function become(name: string, hold: Hold, options: ClaimOptions): Promise<
     identity: { ...node, room, name, generation: hold.generation, release: () => hold.release() },
     origin: returns ? 'returning' : kept === undefined || fresh !== undefined ? 'new' : 'disk-lost',
   };
+}
+
+/** Only a disk that is known to be gone ends an identity. If the check fails, the node returns and its worker reports the disk's error. */
+function mayHaveDisk(nodeId: NodeId): Promise<boolean> {
+  return ask(() => hasDisk(nodeId)).catch((cause: unknown) => {
+    console.warn('The node’s disk could not be checked:', cause);
+    return true;
+  });
 }
 
 function withKeys(keys: StoredKeys): FreshIdentity {

@@ -84,9 +84,10 @@ function lock(key: string, { onWaiting }: HoldOptions): Promise<(() => void) | n
       return new Promise((release) => resolve(release));
     };
     const stopAsking = askWhoHolds(key, giveUp);
-    const timer = setTimeout(giveUp, lockWaitMs);
+    // The browser processes lock requests in order, so a free lock is granted before this query returns, however slow the device is.
+    const timer = setTimeout(() => navigator.locks.query().then(giveUp, giveUp), lockWaitMs);
     const untilMs = performance.now() + lockWaitMs;
-    const telling = setInterval(() => onWaiting?.(untilMs - performance.now()), tellWaitingMs);
+    const telling = setInterval(() => onWaiting?.(Math.max(0, untilMs - performance.now())), tellWaitingMs);
     navigator.locks.request(key, { signal: givenUp.signal }, held).catch((error: unknown) => {
       end();
       reject(error);

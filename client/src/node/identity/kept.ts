@@ -34,7 +34,11 @@ export async function forgetIdentity(room: string, name: string): Promise<void> 
   if (hold === null) throw new IdentityHeld(`a tab of this browser is ${name} in ${room}: close it first`);
   try {
     const kept = await identities.use((database) => database.get('identities', [room, name]));
-    if (kept !== undefined) await removeDisk(kept.nodeId);
+    // A disk that can be neither read nor removed must not keep its name in use. No other node will open it.
+    if (kept !== undefined)
+      await removeDisk(kept.nodeId).catch((cause: unknown) =>
+        console.warn('The disk was not removed:', cause),
+      );
     await identities.use(async (database) => {
       const transaction = database.transaction(['identities', 'leases'], 'readwrite');
       await Promise.all([

@@ -3,6 +3,7 @@ import type { LiarSpec } from '@quorate/shared/faults';
 import {
   type CreateRun,
   type Disk,
+  DiskError,
   Host,
   type HostOptions,
   type RunSpec,
@@ -86,7 +87,12 @@ export class LabWorker {
   /** Tells the page that this worker can't go on; the page ends it. */
   fail(cause: unknown): void {
     this.#node?.trace.flush();
-    this.#ports.post({ type: 'failed', why: cause instanceof Error ? cause.message : String(cause) });
+    const isDiskUnreadable =
+      this.#node === null &&
+      cause instanceof DiskError &&
+      cause.code !== 'held' &&
+      cause.code !== 'succeeded';
+    this.#ports.post({ type: 'failed', why: describeError(cause), isDiskUnreadable });
   }
 
   /**
@@ -306,4 +312,12 @@ export class LabWorker {
     if (this.#answers.length > 0) this.#ports.post({ type: 'answers', answers: this.#answers });
     this.#answers = [];
   }
+}
+
+/** Returns an error's message, followed by that of its root cause. */
+function describeError(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  let root = error;
+  while (root.cause instanceof Error) root = root.cause;
+  return root === error ? error.message : `${error.message} (${root.name}: ${root.message})`;
 }

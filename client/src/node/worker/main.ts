@@ -10,12 +10,15 @@ const scope = globalThis as unknown as DedicatedWorkerGlobalScope;
 // Where a part can't be loaded, Vite says so to a window before it throws the reason.
 Object.assign(scope, { window: scope });
 
+/** The page holds the node's identity, so any worker that still has the files is exiting. That can take long on a busy device. */
+const heldTimeoutMs = 30_000;
+
 const registry = () => import('./registry.js');
 
 const worker = new LabWorker({
   post: (message) => scope.postMessage(message),
   openDisk: (node, options, done) =>
-    answer(openDisk(node, options), (opened) => {
+    answer(openDisk(node, { ...options, heldTimeoutMs }), (opened) => {
       done(opened);
       // A run may begin when the server has gone.
       registry().catch((cause: unknown) => console.warn('The protocols are not loaded yet:', cause));

@@ -90,6 +90,14 @@ export type LabAnswer = { readonly id: number; readonly answer: RequestAnswer };
 /** A frame for another node. */
 export type OutFrame = { readonly to: NodeId; readonly priority: Priority; readonly frame: Uint8Array };
 
+/** Why a worker stopped by itself. */
+export type NodeFailure = {
+  /** Technical description, in English. */
+  readonly why: string;
+  /** The worker could not open or read the node's disk. */
+  readonly isDiskUnreadable: boolean;
+};
+
 /** Messages of the lab's worker to the page. */
 export type FromLab =
   | { readonly type: 'opened' }
@@ -117,7 +125,7 @@ export type FromLab =
       readonly touched: { readonly [fault: string]: number };
     }
   | { readonly type: 'trace'; readonly chunk: TraceChunk }
-  | { readonly type: 'failed'; readonly why: string }
+  | ({ readonly type: 'failed' } & NodeFailure)
   | {
       readonly type: 'violation';
       readonly from: NodeId;

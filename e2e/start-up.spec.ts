@@ -1,0 +1,156 @@
+import { expect } from '@playwright/test';
+import { plainHostArg } from './support/harness.js';
+import { quiet, test } from './support/live.js';
+import { refuse } from './support/refusals.js';
+import { entered, openTab, type Tab } from './support/tabs.js';
+
+const getDirectory = { call: 'StorageManager.prototype.getDirectory', way: 'always' } as const;
+
+test.use({
+  bypassCSP: true,
+  launchOptions: async ({ launchOptions }, use) =>
+    use({ ...launchOptions, args: [...(launchOptions.args ?? []), plainHostArg] }),
+});
+
+/** Starts a single-node Raft run and writes `/a`. */
+async function writeValue(tab: Tab): Promise<void> {
+  await tab.page.evaluate(() =>
+    window.quorate.start({ protocol: 'raft', voters: [window.quorate.nodeId()] }),
+  );
+  expect(await tab.submit({ op: 'put', path: '/a', value: 7 })).toMatchObject({ ok: true });
+}
+
+test('start-up reports that storage is slow, keeps waiting, and joins when it responds', async ({
+  page,
+  server,
+}) => {
+  await page.clock.install();
+  await page.addInitScript(() => {
+    const { open } = IDBFactory.prototype;
+    const held: (() => void)[] = [];
+    IDBFactory.prototype.open = function (...given) {
+      const request = open.apply(this, given);
+      const hold = (event: Event): void => {
+        event.stopImmediatePropagation();
+        held.push(() => request.dispatchEvent(new Event('success')));
+        Object.assign(window, { isHeld: true });
+      };
+      request.addEventListener('success', hold, { once: true });
+      return request;
+    };
+    const respond = (): void => {
+      IDBFactory.prototype.open = open;
+      for (const dispatch of held) dispatch();
+    };
+    Object.assign(window, { respond });
+  });
+  await page.goto(`${server.url}/?host=1&name=kim`);
+  await page.waitForFunction('window.isHeld');
+  await page.clock.fastForward(11_000);
+  await expect(page.getByRole('status')).toContainText('taking longer than usual');
+  await page.evaluate('respond()');
+  await entered(page);
+});
+
+test('start-up keeps trying to reach the server, and joins when it responds @full', async ({
+  page,
+  server,
+}) => {
+  let isDown = true;
+  await page.route('**/socket.io/**', (route) => (isDown ? route.abort() : route.continue()));
+  await page.routeWebSocket('**/socket.io/**', (socket) =>
+    isDown ? socket.close() : socket.connectToServer(),
+  );
+  await page.goto(`${server.url}/?host=1&name=kim`);
+  await expect(page.getByRole('status')).toContainText('The server is not responding', { timeout: 30_000 });
+  isDown = false;
+  await entered(page);
+});
+
+test('without OPFS, a reloaded host is the same node with the same data', async ({ context, server }) => {
+  await refuse(context, getDirectory);
+  await refuse(context, { ...getDirectory, inWorker: true });
+  const tab = await openTab(context, `${server.url}/?host=1&name=kim`);
+  const id = await tab.id();
+  await writeValue(tab);
+  await tab.page.reload();
+  await expect(tab.page.getByRole('button', { name: 'My node' })).toBeVisible();
+  expect(await tab.id()).toBe(id);
+  expect(await tab.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 7 });
+});
+
+test('a node whose OPFS disk is unavailable stays crashed, and recovers its data later @full', async ({
+  context,
+  server,
+}) => {
+  const first = await openTab(context, `${server.url}/?host=1&name=kim`);
+  const [id, address] = [await first.id(), first.page.url()];
+  await writeValue(first);
+  await first.close();
+
+  const page = await context.newPage();
+  await refuse(page, { ...getDirectory, error: 'SecurityError' });
+  await refuse(page, { ...getDirectory, error: 'SecurityError', inWorker: true });
+  await page.goto(address);
+  await expect(page.getByRole('alert')).toContainText('disk is unreadable');
+  expect(await (await entered(page)).id()).toBe(id);
+  await page.close();
+
+  const back = await openTab(context, address);
+  expect(await back.id()).toBe(id);
+  expect(await back.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 7 });
+});
+
+test('an unreadable disk is reported, and its tab can join as a new node', async ({
+  browser,
+  context,
+  server,
+}) => {
+  const hostContext = await browser.newContext(quiet);
+  const host = await openTab(hostContext, `${server.plainUrl}/?host=1&name=kim`);
+  const tab = await openTab(context, `${server.plainUrl}/?room=${await host.code()}&name=ada`);
+  const [id, { page }] = [await tab.id(), tab];
+  await page.evaluate(
+    (name) =>
+      new Promise<void>((resolve) => {
+        const opening = indexedDB.open(name, 99);
+        opening.onsuccess = () => resolve(opening.result.close());
+      }),
+    `quorate-disk-${id}`,
+  );
+  await page.reload();
+  await expect(page.getByRole('alert')).toContainText('disk is unreadable');
+  await Promise.all([
+    page.waitForEvent('load'),
+    page.getByRole('button', { name: 'Join as a new node' }).click(),
+  ]);
+  const newId = await (await entered(page)).id();
+  expect(newId).not.toBe(id);
+  await expect.poll(() => host.seen(newId)).toMatchObject({ presence: 'here', lab: 'idle' });
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  await hostContext.close();
+});
+
+test('a worker that fails to restart shows the reason, and can be restarted again @full', async ({
+  context,
+  server,
+}) => {
+  const { page } = await openTab(context, `${server.url}/?host=1&name=kim`);
+  await page.evaluate(async () => {
+    await window.quorate.crash();
+    const original = Worker;
+    window.Worker = class extends original {
+      constructor() {
+        super(
+          URL.createObjectURL(new Blob(['throw new Error("out of memory")'], { type: 'text/javascript' })),
+        );
+        window.Worker = original;
+        this.addEventListener('error', (event) => event.preventDefault());
+      }
+    };
+    await window.quorate.restart();
+  });
+  await expect(page.getByRole('alert')).toContainText('out of memory');
+  await page.getByRole('button', { name: 'Restart node' }).click();
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});
