@@ -21,7 +21,7 @@ import {
 } from '../log/index.js';
 import { resetElectionTimer, stepDown } from './acceptor.js';
 import { appendChosen, handChosen } from './learner.js';
-import type { Accepted, Heard, Value } from './messages.js';
+import { type Accepted, type Heard, sizeOf, type Value } from './messages.js';
 import { heartbeatTimer, type LeadingRole, openBytesMax, type Step, send } from './state.js';
 
 /** `left` are the values that phase 1 has found, from the first slot that is not chosen on; null fills a gap. */
@@ -34,10 +34,10 @@ export function beginLeading(step: Step, role: LeadingRole, left: readonly Value
 
 /** A server that does not lead passes requests on to the leader, or tells the client to ask again. */
 export function onClientRequests(step: Step, message: ClientRequests): void {
-  const { role, leader, self, options, log } = step.state;
+  const { role, leader, options, log } = step.state;
   const { client, hops, requests } = message;
   if (role.name !== 'leading') {
-    if (leader === null || leader === self || hops >= hopsMax) return answerRetry(step, client, requests);
+    if (leader === null || hops >= hopsMax) return answerRetry(step, client, requests);
     return send(step, leader, { ...message, hops: hops + 1 });
   }
   const chosenIndex = lastIndex(log);
@@ -72,7 +72,7 @@ function propose(step: Step, role: LeadingRole, values: readonly Value[]): void 
   const slots = values.map((value) => {
     const slot = role.nextSlot++;
     role.open[slot] = { value, votes: [], isChosen: false, sentAt: step.now };
-    role.openBytes += value?.length ?? 0;
+    role.openBytes += sizeOf(value);
     return slot;
   });
   for (const voter of step.state.voters) sendAccepts(step, role, voter, slots);
@@ -94,7 +94,7 @@ function sendAccepts(step: Step, role: LeadingRole, to: NodeId, slots: readonly 
   let next = 0;
   for (const slot of slots) {
     const value = role.open[slot]?.value ?? null;
-    const more = value?.length ?? 0;
+    const more = sizeOf(value);
     const isFull = values.length === options.valuesPerMessageMax || bytes + more > options.bytesPerMessageMax;
     if (slot !== next || isFull) flush(next);
     values.push(value);
@@ -128,7 +128,7 @@ function learnOwn(step: Step, role: LeadingRole): void {
     const next = role.open[slot];
     if (next?.isChosen !== true) break;
     appendChosen(step, { ballot: role.ballot, value: next.value });
-    role.openBytes -= next.value?.length ?? 0;
+    role.openBytes -= sizeOf(next.value);
     delete role.open[slot];
   }
   if (lastIndex(log) === before) return;
@@ -171,7 +171,7 @@ function firstOf({ state }: Step, { open }: LeadingRole, slots: readonly Index[]
   const { valuesPerMessageMax, bytesPerMessageMax } = state.options;
   let bytes = 0;
   const end = slots.findIndex((slot, i) => {
-    bytes += open[slot]?.value?.length ?? 0;
+    bytes += sizeOf(open[slot]?.value);
     return i === valuesPerMessageMax || (bytes > bytesPerMessageMax && i > 0);
   });
   return end < 0 ? slots : slots.slice(0, end);

@@ -14,18 +14,23 @@ import {
   startAt,
   writeEntry,
 } from '../log/index.js';
-import type { Fetch, Learn, Proposal, Snapshot } from './messages.js';
+import { type Fetch, type Learn, type Proposal, type Snapshot, sizeOf } from './messages.js';
 import { type Step, send } from './state.js';
 
 /** What a value takes in a message besides its own bytes, at most. */
 const fieldsBytes = 24;
+
+/** Returns an upper bound on the size of a log entry in a message. */
+export function entrySize({ value }: Proposal): number {
+  return fieldsBytes + sizeOf(value);
+}
 
 /** The next slot is chosen. It goes into the log, on disk and to the store, and makes room for one that is a window later. */
 export function appendChosen(step: Step, { ballot, value }: Proposal): void {
   const { state } = step;
   // One that was learnt from somebody behind may come under an older ballot: along the log they rise.
   const entry = { ballot: Math.max(ballot, lastPosition(state.log).ballot), value };
-  const index = appendEntry(state.log, entry, entry.ballot, fieldsBytes + (value?.length ?? 0));
+  const index = appendEntry(state.log, entry, entry.ballot, entrySize(entry));
   writeEntry(step, index, entry);
   delete state.accepted[index];
 }

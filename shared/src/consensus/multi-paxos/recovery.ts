@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { CounterSchema, type DiskImage } from '../../core/index.js';
 import { appendEntry, lastIndex, resetTo, restoreEntries, startAt } from '../log/index.js';
+import { entrySize } from './learner.js';
 import { proposalSchema, slotProposalSchema } from './messages.js';
 import { type MultiPaxosState, promisedKey, slotKey } from './state.js';
 
@@ -25,7 +26,7 @@ export function recover(state: MultiPaxosState, disk: DiskImage): void {
   }
   restoreEntries(log, disk, (given) => {
     const entry = v.parse(proposalSchema, given);
-    return appendEntry(log, entry, entry.ballot, entry.value?.length ?? 0);
+    return appendEntry(log, entry, entry.ballot, entrySize(entry));
   });
   state.durability.durableIndex = lastIndex(log);
   for (let place = 0; place < options.window; place += 1) {

@@ -1,5 +1,6 @@
 import type { Effect } from '../../../core/index.js';
-import { bytes, Solo, sent } from '../../../testing/index.js';
+import { bytes, Solo, sent, told } from '../../../testing/index.js';
+import type { ClientRequests } from '../../client/index.js';
 import type { MultiPaxosMessage, SlotProposal } from '../messages.js';
 import { multiPaxosServer } from '../multi-paxos.js';
 import { parseOptions } from '../options.js';
@@ -56,3 +57,38 @@ export const accept = (ballot: number, slot: number, text: string, chosenIndex =
 });
 export const to = (node: string, said: Sent): readonly MultiPaxosMessage[] =>
   said.filter(([each]) => each === node).map(([, message]) => message);
+
+export const heartbeat = (ballot: number, chosenIndex = 0, round = 0): MultiPaxosMessage => ({
+  type: 'heartbeat',
+  ballot,
+  chosenIndex,
+  round,
+});
+
+/** Returns a message in which client `z` sends these commands, numbered from `first`. */
+export function requests(
+  mode: 'read' | 'write',
+  first: number,
+  ...bodies: readonly string[]
+): ClientRequests {
+  return {
+    type: 'clientRequests',
+    client: 'z',
+    hops: 0,
+    configuration: { term: 0, index: 0 },
+    requests: bodies.map((body, i) => ({ request: first + i, mode, body: bytes(body) })),
+  };
+}
+
+/** Returns server `a` of three as the leader of ballot 1. */
+export function electedLeader(options: object = {}): Server {
+  const a = new Server(options);
+  a.wait('election', 300);
+  a.hear('b', promise(1));
+  return a;
+}
+
+/** Formats effects one per line, without the random length of the election timeout. */
+export function lines(effects: readonly Effect<MultiPaxosMessage>[]): readonly string[] {
+  return told(effects).map((line) => line.replace(/^election in \d+ ms$/, 'election timer reset'));
+}

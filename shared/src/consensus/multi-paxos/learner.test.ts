@@ -1,0 +1,220 @@
+import { describe, expect, test } from 'vitest';
+import { emptyDisk } from '../../core/index.js';
+import { bytes } from '../../testing/index.js';
+import type { MultiPaxosMessage } from './messages.js';
+import { accept, heartbeat, lines, promise, Server, to } from './testing/server.js';
+
+const fetch = (from: number): MultiPaxosMessage => ({ type: 'fetch', from });
+const learn = (
+  from: number,
+  texts: readonly string[],
+  chosenIndex: number,
+  ballot = 2,
+): MultiPaxosMessage => ({
+  type: 'learn',
+  from,
+  chosen: texts.map((text) => ({ ballot, value: bytes(text) })),
+  chosenIndex,
+});
+
+function execute(a: Server, index: number): readonly string[] {
+  return lines(a.step({ type: 'executed', outcomes: [{ index, result: bytes('') }], digest: '' }));
+}
+
+function receiveSnapshot(a: Server, index: number): readonly string[] {
+  const message = { type: 'snapshot', index, ballot: 2 } as const;
+  return lines(a.step({ type: 'deliver', from: 'b', message, snapshot: {} }));
+}
+
+/** Returns a server whose log holds these chosen values. */
+function learnerOf(texts: readonly string[], options: object = {}): Server {
+  const a = new Server(options);
+  a.hear('b', learn(1, texts, texts.length));
+  return a;
+}
+
+describe('learning from the leader', () => {
+  test('commits accepted values up to the leader’s chosen index, and no further', () => {
+    const a = new Server();
+    for (const [i, text] of ['x', 'y', 'z'].entries()) a.hear('b', accept(2, i + 1, text));
+    expect(lines(a.deliver('b', heartbeat(2, 2)))).toEqual([
+      'election timer reset',
+      'write 4: 1 = {ballot 2, value "x"}; 2 = {ballot 2, value "y"}',
+      'commit, entries [{index 1, reign 2, command "x"} {index 2, reign 2, command "y"}]',
+    ]);
+    expect(Object.keys(a.state.accepted)).toEqual(['3']);
+  });
+
+  test('stops at a gap and fetches it, at most once per heartbeat interval', () => {
+    const a = new Server();
+    a.hear('b', accept(2, 2, 'y'));
+    const fetchesAfter = (ms: number) => {
+      a.nowMs += ms;
+      return to('b', a.hear('b', heartbeat(2, 2)));
+    };
+    expect([0, 49, 1].map(fetchesAfter)).toEqual([[fetch(1)], [], [fetch(1)]]);
+    expect(a.state.commitIndex).toBe(0);
+  });
+});
+
+describe('a learn message', () => {
+  test('appends only the entries that are new, and prefers them to accepted values', () => {
+    const a = learnerOf(['x']);
+    a.hear('b', accept(2, 2, 'not chosen'));
+    expect(lines(a.deliver('c', learn(1, ['x', 'y'], 2, 3)))).toEqual([
+      'write 3: 2 = {ballot 3, value "y"}',
+      'commit, entries [{index 2, reign 3, command "y"}]',
+    ]);
+    expect(a.state.accepted).toEqual({});
+  });
+
+  test('is followed at once by a fetch for the rest, unless it was empty', () => {
+    const a = new Server();
+    a.hear('b', heartbeat(2, 3));
+    expect(a.hear('b', learn(1, ['x'], 3))).toEqual([['b', fetch(2)]]);
+    expect(a.hear('b', learn(2, [], 3))).toEqual([]);
+    expect(a.state.commitIndex).toBe(1);
+  });
+
+  test('keeps the ballots along the log from decreasing', () => {
+    const a = learnerOf(['x']);
+    a.hear('c', learn(2, ['y'], 2, 1));
+    expect(a.state.log.entries.map(({ ballot }) => ballot)).toEqual([2, 2]);
+  });
+
+  test('from a non-voter is ignored', () => {
+    expect(new Server().deliver('z', learn(1, ['x'], 1))).toEqual([]);
+  });
+});
+
+describe('a fetch', () => {
+  test('is answered with chosen entries only', () => {
+    const a = learnerOf(['x', 'y']);
+    a.hear('b', accept(2, 3, 'not chosen'));
+    expect([2, 3, 4].map((from) => to('c', a.hear('c', fetch(from))))).toEqual([
+      [learn(2, ['y'], 2)],
+      [learn(3, [], 2)],
+      [],
+    ]);
+  });
+
+  test('is answered within the message size, before and after a restart', () => {
+    const texts = ['x', 'y', 'z'].map((letter) => letter.repeat(330));
+    const a = learnerOf(texts, { bytesPerMessageMax: 1_024 });
+    expect(a.hear('c', fetch(1))).toEqual([['c', learn(1, texts.slice(0, 2), 3)]]);
+    a.restart();
+    expect(a.hear('c', fetch(1))).toEqual([['c', learn(1, texts.slice(0, 2), 3)]]);
+  });
+});
+
+describe('taking a snapshot', () => {
+  const options = { snapshotEverySlots: 3, snapshotTrailingSlots: 1 };
+
+  /** Returns a server that is writing a snapshot at slot 3. */
+  function snapshotting(): Server {
+    const a = learnerOf(['x', 'y'], options);
+    expect(execute(a, 2)).toEqual([]);
+    a.hear('c', learn(3, ['z'], 3, 3));
+    expect(execute(a, 3)).toEqual([
+      'takeSnapshot, index 3, meta {ballot 3, compactedIndex 2, compactedBallot 2}, ops [{kind compactTo, index 2}]',
+    ]);
+    return a;
+  }
+
+  test('compacts the log once the snapshot is on disk', () => {
+    const a = snapshotting();
+    expect(a.state.log.offset).toBe(0);
+    a.step({ type: 'snapshotTaken', index: 3 });
+    expect(a.state.log).toMatchObject({ offset: 2, covered: { ballot: 2 } });
+    expect(a.hear('c', fetch(3))).toEqual([['c', learn(3, ['z'], 3, 3)]]);
+  });
+
+  test('sends the snapshot for compacted slots, one transfer per learner at a time', () => {
+    const a = snapshotting();
+    a.step({ type: 'snapshotTaken', index: 3 });
+    const transfer = (node: string) => [
+      `sendSnapshot, to ${node}, message {type snapshot, index 3, ballot 3}`,
+    ];
+    const fetchAll = () => ['b', 'c'].map((node) => lines(a.deliver(node, fetch(2))));
+    expect(fetchAll()).toEqual([transfer('b'), transfer('c')]);
+    expect(fetchAll()).toEqual([[], []]);
+    a.step({ type: 'snapshotSent', to: 'b', ok: false });
+    expect(fetchAll()).toEqual([transfer('b'), []]);
+  });
+
+  test('ignores a snapshot that arrives meanwhile', () => {
+    expect(receiveSnapshot(snapshotting(), 9)).toEqual([]);
+  });
+});
+
+describe('installing a snapshot', () => {
+  const install = 'installSnapshot, index 5, meta {ballot 2, compactedIndex 5, compactedBallot 2}';
+
+  test('replaces the log, and keeps the values accepted after it', () => {
+    const a = learnerOf(['x']);
+    for (const slot of [4, 5, 6]) a.hear('b', accept(2, slot, `${slot}`));
+    a.hear('b', heartbeat(2, 5));
+    expect(receiveSnapshot(a, 5)).toEqual([`${install}, ops [{kind truncateFrom, index 1}]`]);
+    a.step({ type: 'snapshotInstalled', index: 5 });
+    expect(a.state).toMatchObject({
+      appliedIndex: 5,
+      log: { offset: 5, covered: { ballot: 2 }, entries: [] },
+    });
+    expect(Object.keys(a.state.accepted)).toEqual(['6']);
+    expect(lines(a.deliver('b', heartbeat(2, 7))).slice(-2)).toEqual([
+      'commit, entries [{index 6, reign 2, command "6"}]',
+      'b <- fetch, from 7',
+    ]);
+  });
+
+  test('suspends learning, fetching and elections until it has failed or finished', () => {
+    const a = new Server();
+    a.hear('b', accept(2, 1, 'x'));
+    expect(receiveSnapshot(a, 5)).toEqual([`${install}, ops []`]);
+    expect(receiveSnapshot(a, 6)).toEqual([]);
+    expect(a.deliver('b', learn(1, ['x'], 5))).toEqual([]);
+    expect(lines(a.deliver('b', heartbeat(2, 5)))).toEqual(['election timer reset']);
+    expect(lines(a.fire('election', 300))).toEqual(['election timer reset']);
+    a.step({ type: 'snapshotRejected', reason: 'damaged' });
+    expect(a.hear('b', heartbeat(2, 5))).toEqual([['b', fetch(2)]]);
+  });
+
+  test('keeps a candidate from leading with the log that is being replaced', () => {
+    const a = new Server();
+    a.wait('election', 300);
+    receiveSnapshot(a, 5);
+    a.hear('c', promise(1));
+    expect(a.state.role.name).toBe('preparing');
+  });
+
+  test('is skipped if the log already covers it, or the data is missing', () => {
+    const a = learnerOf(['x', 'y']);
+    expect(receiveSnapshot(a, 2)).toEqual([]);
+    expect(a.deliver('b', { type: 'snapshot', index: 5, ballot: 2 })).toEqual([]);
+  });
+});
+
+describe('a restart', () => {
+  test('applies the chosen log again, and keeps only the accepted values after it', () => {
+    const a = new Server({ window: 2 });
+    a.hear('b', accept(2, 1, 'x'));
+    a.hear('b', accept(2, 2, 'y', 1));
+    expect(lines(a.restart())).toEqual([
+      'commit, entries [{index 1, reign 2, command "x"}]',
+      'election timer reset',
+    ]);
+    expect(a.state.accepted).toEqual({ 2: { ballot: 2, value: bytes('y') } });
+  });
+
+  test('resumes from the snapshot and the trailing entries', () => {
+    const a = new Server();
+    const snapshot = { index: 3, meta: { ballot: 2, compactedIndex: 2, compactedBallot: 1 } };
+    const log = [3, 4].map((index) => ({ index, value: { ballot: 2, value: bytes(`${index}`) } }));
+    expect(lines(a.step({ type: 'start', disk: { ...emptyDisk, snapshot, log } }))).toEqual([
+      'commit, entries [{index 4, reign 2, command "4"}]',
+      'election timer reset',
+    ]);
+    expect(a.state.log.covered).toEqual({ ballot: 1 });
+    expect(a.hear('c', fetch(3))).toEqual([['c', learn(3, ['3', '4'], 4)]]);
+  });
+});

@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { MessageError } from '../../core/index.js';
+import { bytes, spoilt } from '../../testing/index.js';
+import { type MultiPaxosMessage, parseMessage } from './messages.js';
+import { commandsMax } from './options.js';
+import { accept, accepted, heartbeat, promise, requests, Server } from './testing/server.js';
+
+const proposal = { ballot: 2, value: bytes('x') };
+const messages: readonly MultiPaxosMessage[] = [
+  { type: 'prepare', ballot: 1, after: 0 },
+  promise(4, 0, [{ slot: 1, ...proposal }]),
+  { type: 'refused', ballot: 1, promised: 2 },
+  accept(1, 1, 'x'),
+  accepted(1, 1),
+  heartbeat(1),
+  { type: 'heard', ballot: 1, round: 1 },
+  { type: 'fetch', from: 1 },
+  { type: 'learn', from: 1, chosen: [proposal, { ballot: 2, value: null }], chosenIndex: 2 },
+  { type: 'snapshot', index: 1, ballot: 2 },
+  requests('write', 1, 'x'),
+];
+
+test.each(messages)('parses $type, and rejects a missing, extra or malformed field', (message) => {
+  expect(parseMessage(message)).toEqual(message);
+  for (const malformed of spoilt(message)) expect(() => parseMessage(malformed)).toThrow(MessageError);
+});
+
+test.each([
+  ['slot 0', accept(1, 0, 'x')],
+  ['ballot 0', accept(0, 1, 'x')],
+  ['no values', { ...accept(1, 1, 'x'), values: [] }],
+  ['too many values', { ...accept(1, 1, 'x'), values: new Array(commandsMax + 1).fill(null) }],
+])('rejects an accept with %s', (_, message) => {
+  expect(() => parseMessage(message)).toThrow(MessageError);
+});
+
+test('a server ignores messages that are meant for clients or for other protocols', () => {
+  const configuration = { term: 0, index: 0 };
+  const action = { kind: 'transferLeadership', to: 'b' } as const;
+  const ignored: readonly MultiPaxosMessage[] = [
+    { type: 'controlRequest', client: 'b', hops: 0, configuration, request: 1, action },
+    { type: 'clusterServers', configuration, servers: ['b'] },
+    { type: 'clientResponses', leader: 'b', applied: 0, responses: [] },
+  ];
+  expect(ignored.flatMap((message) => new Server().deliver('b', message))).toEqual([]);
+});
