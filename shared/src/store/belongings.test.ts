@@ -1,6 +1,8 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { ephemeralsMax, watchBytesMax } from './bounds.js';
+import { encodeValue } from '../wire/index.js';
+import { Belongings } from './belongings.js';
+import { ephemeralsMax, watchBytesMax, watchHeadBytes } from './bounds.js';
 import {
   type Answer,
   CommandError,
@@ -12,6 +14,8 @@ import {
   encodeEnvelope,
   encodeOpenSession,
   encodeOperation,
+  isOwnCommand,
+  isWatch,
   renewal,
   type Store,
   storeLimits,
@@ -316,4 +320,146 @@ describe('a store with sessions that own something', () => {
       { numRuns: 300 },
     );
   });
+});
+
+describe('ownership', () => {
+  const by = (index: number) => ({ client: 'ann', session: 1, index });
+  const exists = (path: string): boolean => {
+    const found = bob.run({ op: 'get', path });
+    return 'version' in found && found.version > 0;
+  };
+
+  it('limits the ephemeral entries of a session, and frees a slot on delete', () => {
+    const belongings = new Belongings();
+    const own = (path: string): boolean => belongings.own(path, by(1), undefined);
+    expect(Array.from({ length: ephemeralsMax }, (_, i) => own(`/${i}`))).not.toContain(false);
+    expect(own('/more')).toBe(false);
+    belongings.disown('/0', 1);
+    expect(own('/more')).toBe(true);
+  });
+
+  it('counts watches and unacknowledged events against the same limit', () => {
+    const belongings = new Belongings();
+    const placeOfSize = (bytes: number): string => 'x'.repeat(bytes - watchHeadBytes);
+    belongings.watch('fired', by(1), undefined);
+    belongings.fire('fired', 2);
+    expect(belongings.watch(placeOfSize(watchBytesMax), by(3), undefined)).toBe(false);
+    belongings.renew(1, 4, 1);
+    expect(belongings.watch(placeOfSize(watchBytesMax), by(4), undefined)).toBe(true);
+  });
+
+  it('does not delete a recreated entry when its former owner expires', () => {
+    for (const path of ['/a', '/b']) ann.run(create(path, { ephemeral: true }));
+    bob.run(remove('/a'));
+    bob.run(create('/a'));
+    claim(ann);
+    expect(['/a', '/b'].map(exists)).toEqual([true, false]);
+  });
+
+  it('does not take over an entry whose creation failed', () => {
+    bob.run(create('/a'));
+    ann.run(create('/a', { ephemeral: true }));
+    expect(store.expiring()).toEqual([]);
+  });
+
+  it('removes the watches of an expired session, and keeps those of others', () => {
+    for (const client of [ann, bob]) client.run(watch('/a'));
+    ann.run(create('/b', { ephemeral: true }));
+    claim(ann);
+    expect(exists('/b')).toBe(false);
+    bob.run(put('/a'));
+    expect([bob.events.length, store.takeUntold()]).toEqual([1, []]);
+  });
+
+  it('deletes the entries of an expired session in path order, however they were created', () => {
+    for (const path of ['/b', '/a']) ann.run(create(path, { ephemeral: true }));
+    const [b, a] = ['/b', '/a'].map((path) => indexOf(bob.run(watch(path))));
+    claim(ann);
+    bob.do(renewal);
+    expect(bob.events.map(([set]) => set)).toEqual([a, b]);
+  });
+
+  it('repeats an event until it is acknowledged, and not afterwards', () => {
+    ann.run(watch('/a'));
+    bob.run(put('/a'));
+    const withEvent = { news: { events: [[1, 3, 4]] } };
+    for (const answerTo of [() => ann.look(renewal), () => ann.do(renewal)]) {
+      ann.heard = 0;
+      expect(answerTo()).toMatchObject(withEvent);
+    }
+    expect(ann.look(renewal)).not.toHaveProperty('news');
+  });
+
+  it('is renewed neither by a read nor by another client that names the session', () => {
+    ann.run(watch('/a'));
+    const before = store.expiring();
+    ann.look(renewal);
+    const forged = encodeEnvelope({
+      client: 'bob',
+      session: ann.session,
+      sequence: 9,
+      firstUnanswered: 9,
+      operation: renewal,
+    });
+    store.apply(store.appliedIndex + 1, forged);
+    expect(store.expiring()).toEqual(before);
+    expect(decodeAnswer(store.query(forged))).toEqual({ kind: 'session-expired' });
+  });
+
+  it('survives a snapshot with its claims, events and the order of its watches', () => {
+    store = createStore(2);
+    [ann, bob] = [new Client('ann', () => store), new Client('bob', () => store)];
+    const eve = new Client('eve', () => store);
+    ann.run(create('/lock', { ephemeral: true }));
+    bob.run(watch('/a'));
+    eve.run(watch('/', 'children'));
+    bob.run(watch('/', 'children'));
+    claim(ann);
+    eve.run(watch('/b'));
+    const snapshot = store.snapshot();
+    store = createStore(2);
+    store.restore(snapshot);
+    claim(ann, new Client('zoe', () => store));
+    expect(store.takeUntold()).toEqual(['eve', 'bob']);
+  });
+
+  it('returns the current children when a watch is set on them', () => {
+    ann.run(put('/a/b'));
+    expect(ann.run(watch('/a', 'children'))).toMatchObject({ paths: ['/a/b'] });
+  });
+});
+
+describe('an expiry claim', () => {
+  it.each([
+    ['another operation', ['retire', 1, 3]],
+    ['a session that is no number', ['expire', '1', 3]],
+    ['an index that is no number', ['expire', 1, '3']],
+  ])('with %s ends no session', (_, fields) => {
+    ann.run(watch('/a'));
+    expect(bob.do(encodeValue(fields))).toMatchObject({ kind: 'result' });
+    expect(store.expiring()).toMatchObject([{ session: 1, lastUse: 3 }]);
+  });
+
+  it('that is truncated ends no session', () => {
+    ann.run(watch('/a'));
+    bob.do(encodeClaim({ session: 1, lastUse: 3 }).subarray(0, -1));
+    expect(store.expiring()).toHaveLength(1);
+  });
+
+  it('is accepted only from a client that may make one', () => {
+    const entry = (operation: Uint8Array) =>
+      encodeEnvelope({ client: 'ann', session: 1, sequence: 1, firstUnanswered: 1, operation });
+    const claimed = entry(encodeClaim({ session: 2, lastUse: 3 }));
+    expect([true, false].map((mayClaim) => isOwnCommand('ann', claimed, mayClaim))).toEqual([true, false]);
+    for (const other of [entry(renewal), encodeOpenSession('ann', 'n'), Uint8Array.of(0xc1)])
+      expect(isOwnCommand('ann', other, false)).toBe(true);
+  });
+});
+
+it('recognises a watch without decoding it', () => {
+  expect([watch('/a'), put('/a'), create('/a')].map((command) => isWatch(encodeOperation(command)))).toEqual([
+    true,
+    false,
+    false,
+  ]);
 });

@@ -8,6 +8,16 @@ const digest = new Uint8Array(digestBytes);
 const entry = (path: string, version = 1) => [path, { value: 0, version }] as const;
 const session = (id: number, ...sequences: readonly number[]) =>
   [id, 1, sequences.map((sequence) => [sequence, new Uint8Array(1)]), 'client', `${id}`] as const;
+const owner = (id: number, ...places: readonly string[]): readonly unknown[] => [
+  id,
+  'client',
+  1_000,
+  1,
+  [],
+  0,
+  [],
+  places.map((place, i) => [i + 1, place]),
+];
 const numbers = (length: number) => Array.from({ length }, (_, i) => i + 1);
 
 describe('a snapshot', () => {
@@ -42,6 +52,12 @@ describe('a snapshot', () => {
     const bytes = encodeSnapshot({ appliedIndex: 9, digest, entries: [], sessions: [], belongings: [] });
     expect(decodeValue(bytes)).toEqual([3, 9, digest, [], [], []]);
     expect(decodeSnapshot(bytes).digest.buffer.byteLength).toBe(digestBytes);
+  });
+
+  it('is refused if it is truncated', () => {
+    expect(() => decodeSnapshot(encodeValue([3, 9, digest, [], [], []]).subarray(0, -1))).toThrow(
+      SnapshotError,
+    );
   });
 
   it('may hold text behind a byte-order mark: disks do', () => {
@@ -80,6 +96,26 @@ describe('a snapshot', () => {
       [3, 9, digest, Array.from({ length: 11 }, () => []), [], []],
       'store: 3',
     ],
+    [
+      'with an entry of an unknown owner',
+      [3, 9, digest, [[['/a', { value: 0, version: 1, owner: 4 }]]], [session(3)], [owner(3)]],
+      'belongs to nobody',
+    ],
+    ['with an owner that has no session', [3, 9, digest, [], [session(3)], [owner(4)]], 'belongs to nobody'],
+    ['with an owner twice', [3, 9, digest, [], [session(3)], [owner(3), owner(3)]], 'one owner twice'],
+    [
+      'with a watch twice',
+      [3, 9, digest, [], [session(3), session(4)], [owner(3, 'value /a'), owner(4, 'value /b')]],
+      'one watch twice',
+    ],
+    ['with a watch of an unknown kind', [3, 9, digest, [], [session(3)], [owner(3, 'size /a')]], 'a place'],
+    ['with a watch on an invalid path', [3, 9, digest, [], [session(3)], [owner(3, 'value a')]], 'a place'],
+    [
+      'with too many watches',
+      [3, 9, digest, [], [session(3)], [owner(3, ...numbers(410).map(() => 'value /a'))]],
+      '5.0.7',
+    ],
+    ['with a malformed event', [3, 9, digest, [], [session(3)], [owner(3).with(6, [[1, 2]])]], '5.0.6'],
     ['with a session twice', [3, 9, digest, [], [session(3), session(3)], []], 'one session twice'],
     ['with an answer twice', [3, 9, digest, [], [session(3, 1, 1)], []], 'one answer twice'],
     [

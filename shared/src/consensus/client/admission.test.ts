@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
-import { admit, type Room } from './admission.js';
+import type { Effect } from '../../core/index.js';
+import { decodeAnswer } from '../../store/index.js';
+import { admit, type Room, takeRequests } from './admission.js';
 import type { OpenRequests } from './answers.js';
+import type { ClientResponses } from './messages.js';
 
 const none: OpenRequests = { writes: [], waiting: [], confirming: [], queries: [] };
 const room: Room = { pendingMax: 64, writes: 64, bytes: 64, commitIndex: -1 };
@@ -71,4 +74,39 @@ test('bytes are bounded with the write that goes beyond, and those after it', ()
   expect(countAdmitted(none, 'a', large, room)).toBe(1);
   expect(countAdmitted(none, 'a', large, { ...room, bytes: 0 })).toBe(0);
   expect(countAdmitted(none, 'a', asked('read', 2), { ...room, bytes: 0 })).toBe(2);
+});
+
+test('does not count committed writes against a client’s share of the uncommitted ones', () => {
+  const open = { ...none, writes: written('a', 3) };
+  const count = (commitIndex: number) =>
+    countAdmitted(open, 'a', asked('write', 9), { ...room, writes: 3, commitIndex });
+  expect([-1, 0, 2].map(count)).toEqual([0, 1, 2]);
+});
+
+/** Has leader `s1` take a claim, a write and a read from `client`. */
+function take(client: string, limits = room) {
+  const effects: Effect<ClientResponses>[] = [];
+  const step = { state: { self: 's1', leader: 's1', appliedIndex: 0 }, effects };
+  const requests = (['claim', 'write', 'read'] as const).map((mode, request) => ({ request, mode, body }));
+  const { writes, reads } = takeRequests(step, none, client, requests, limits);
+  const responses = effects.flatMap((effect) => (effect.type === 'send' ? effect.message.responses : []));
+  return { writes: writes.map(({ mode }) => mode), reads, responses };
+}
+
+test('takes an expiry claim from the leader’s own client', () => {
+  const reads = [{ client: 's1', request: 2, operation: body }];
+  expect(take('s1')).toEqual({ writes: ['claim', 'write'], reads, responses: [] });
+});
+
+test('rejects an expiry claim from any other client, and takes its other requests', () => {
+  const { writes, reads, responses } = take('s2');
+  expect([writes, reads.length]).toEqual([['write'], 1]);
+  expect(responses.map((each) => each.status === 'ok' && decodeAnswer(each.result).kind)).toEqual([
+    'bad-command',
+  ]);
+});
+
+test('answers busy to the requests that do not fit', () => {
+  const responses = [0, 1, 2].map((request) => ({ request, status: 'busy' }));
+  expect(take('s1', { ...room, writes: 0 })).toEqual({ writes: [], reads: [], responses });
 });

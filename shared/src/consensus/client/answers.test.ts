@@ -8,6 +8,7 @@ import {
   countOpen,
   type OpenRequests,
   respond,
+  tellLeader,
   track,
 } from './answers.js';
 import { type ClientResponses, requestBytesPerMessageMax, requestsPerMessageMax } from './messages.js';
@@ -109,4 +110,16 @@ test('writes are known by the entries that hold them, one after the other', () =
     { index: 12, client: 'a', request: 4, bytes: 4 },
     { index: 13, client: 'a', request: 7, bytes: 7 },
   ]);
+});
+
+test('announces a new leader to the local client, and fired watches to their owners, with an empty answer', () => {
+  const effects: Effect<ClientResponses>[] = [];
+  const step = { state: { self: 's1', leader: 's2', appliedIndex: 4 }, effects };
+  tellLeader(step);
+  answerExecuted(step, open(), [
+    { index: 4, result, untold: ['a'] },
+    { index: 6, result },
+  ]);
+  const message = { type: 'clientResponses', leader: 's2', applied: 4, responses: [] };
+  expect(effects).toEqual(['s1', 'a'].map((to) => ({ type: 'send', to, instance: 'client', message })));
 });

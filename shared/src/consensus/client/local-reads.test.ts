@@ -70,6 +70,33 @@ describe('a client whose reads may be old', () => {
     expect(asked(a.fire('retry', a.state.options.retryMinMs))).toEqual(['b']);
   });
 
+  test('never lowers the index that it has seen', () => {
+    const a = client('a', 'b', 'c');
+    for (const applied of [5, 3]) {
+      read(a);
+      answer(a, 'b', applied);
+    }
+    expect(asked(read(a, Uint8Array.of(0xc1)))).toEqual(['a 5']);
+  });
+
+  test('gives each local read its own retry time', () => {
+    const a = client('a', 'b', 'c');
+    read(a);
+    answer(a, 'b', 5);
+    read(a);
+    expect(asked(a.fire('retry', a.state.options.retryMinMs - 1))).toEqual([]);
+    answer(a, 'a', 6);
+    expect(a.state.requests).toEqual([]);
+  });
+
+  test('reads from the leader unless local reads are enabled', () => {
+    const a: Client = new Solo(leaderClient, { options: parseOptions({}) });
+    a.start('b', 'c');
+    read(a);
+    answer(a, 'b', 5);
+    expect(asked(read(a))).toEqual(['b']);
+  });
+
   test('asks the leader for a sync', () => {
     const a = client('a', 'b', 'c');
     read(a);

@@ -4,6 +4,7 @@ import {
   type Answer,
   decodeLogCommand,
   encodeAnswer,
+  encodeClaim,
   encodeOperation,
   renewal,
   type SessionNews,
@@ -171,4 +172,110 @@ test('a session whose renewal is refused is over: it is not renewed again and ag
   const refused = encodeAnswer({ kind: 'bad-command', why: 'the client has had this answer' });
   expect(hear([asked, refused])).toEqual(['session-expired']);
   expect(takeSent()).toEqual([]);
+});
+
+const put = encodeOperation({ op: 'put', path: '/a', value: 1 });
+const owning = encodeAnswer(answer({ sessionMs: 3_000, events: [] }));
+
+/** Submits an operation and returns the request that was sent for it. */
+function submit(type: 'propose' | 'read', operation: Uint8Array): ClientRequest | undefined {
+  step({ type, request: 2, operation });
+  return sent.splice(0)[0];
+}
+
+/** Waits for the next renewal and returns it. */
+function nextRenewal(afterMs = 1_000): ClientRequest | undefined {
+  after(afterMs);
+  const [request] = sent;
+  expect(takeSent()).toEqual(['write renewal']);
+  return request;
+}
+
+test('postpones the renewal when it sends a write, but not for a read or an answer', () => {
+  nowMs += 100;
+  const write = submit('propose', put);
+  nowMs += 100;
+  hear([write, owning]);
+  hear([submit('read', get), owning]);
+  after(899);
+  expect(takeSent()).toEqual([]);
+  nextRenewal(1);
+});
+
+test('asks for events with every read as soon as a watch is submitted', () => {
+  hear([nextRenewal(), encodeAnswer(answer())]);
+  step({ type: 'read', request: 2, operation: get });
+  step({ type: 'propose', request: 3, operation: watch });
+  step({ type: 'read', request: 4, operation: get });
+  expect(takeSent()).toEqual(['read alone', 'write', 'read']);
+});
+
+test('keeps renewing if a watch is in flight when a renewal reports that nothing is owned', () => {
+  const renewed = nextRenewal();
+  submit('propose', watch);
+  hear([renewed, encodeAnswer(answer())]);
+  expect(state.ownership.sessionMs).toBe(3_000);
+});
+
+test('stops renewing only on the answer to a renewal', () => {
+  const nothingOwned = encodeAnswer(answer({ sessionMs: 0, events: [[1, 2, 3]] }));
+  hear([submit('propose', put), nothingOwned]);
+  after(999);
+  expect(takeSent()).toEqual([]);
+  hear([nextRenewal(1), nothingOwned]);
+  after(5_000);
+  expect(takeSent()).toEqual([]);
+});
+
+test('renews sooner when an answer reports a shorter timeout', () => {
+  hear([submit('propose', watch), encodeAnswer(answer({ sessionMs: 300, events: [] }))]);
+  nextRenewal(100);
+});
+
+test('renews and asks for events however many other requests are pending', () => {
+  for (const type of ['propose', 'propose', 'read'] as const) submit(type, type === 'read' ? get : put);
+  after(1_000);
+  expect(takeSent()).toEqual(['write', 'write', 'read', 'write renewal']);
+  hear();
+  expect(takeSent()).toEqual(['read renewal']);
+});
+
+test('notifies once of an event that two answers carry, and acknowledges it in the next command', () => {
+  const withEvent = encodeAnswer(answer({ sessionMs: 3_000, events: [[1, 2, 3]] }));
+  expect(hear([submit('read', get), withEvent])).toEqual(['watch 2 fired at 3', 'reply']);
+  expect(hear([submit('propose', put), withEvent])).toEqual(['reply']);
+  for (const request of [submit('propose', put), submit('read', get)])
+    expect(decodeLogCommand(request?.body ?? found)).toMatchObject({ heard: 1 });
+});
+
+test('asks for events again only after its own request is answered', () => {
+  hear();
+  hear();
+  takeSent();
+  hear([submit('read', get), owning]);
+  expect(takeSent()).toEqual([]);
+});
+
+test('carries unsent writes and watches over to a new session, whose events are numbered from one', () => {
+  const withEvent = encodeAnswer(answer({ sessionMs: 3_000, events: [[1, 2, 3]] }));
+  hear([submit('propose', put), withEvent]);
+  const [inFlight] = [1, 2, 3, 4].map(() => submit('propose', put));
+  step({ type: 'propose', request: 3, operation: watch });
+  hear([inFlight, encodeAnswer({ kind: 'session-expired' })]);
+  expect(state.ownership.sessionMs).toBeGreaterThan(0);
+  const [opening] = sent.splice(0);
+  after(4_000);
+  sent = [];
+  hear([opening, encodeAnswer({ kind: 'opened', session: 9 })]);
+  const [watched] = sent;
+  expect(decodeLogCommand(watched?.body ?? found)).toMatchObject({
+    session: 9,
+    sequence: 1,
+    operation: watch,
+  });
+  expect(hear([watched, withEvent])).toEqual(['watch 2 fired at 3', 'reply']);
+});
+
+test('sends an expiry claim in its own mode, so that only the leader’s is accepted', () => {
+  expect(submit('propose', encodeClaim({ session: 3, lastUse: 4 }))?.mode).toBe('claim');
 });

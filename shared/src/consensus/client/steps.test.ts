@@ -1,111 +1,23 @@
 import { expect, test } from 'vitest';
-import { type Effect, emptyDisk, type ProcessEvent } from '../../core/index.js';
-import {
-  answersMax,
-  createStore,
-  decodeLogCommand,
-  encodeAnswer,
-  encodeClaim,
-  encodeOpenSession,
-} from '../../store/index.js';
-import { told } from '../../testing/index.js';
+import { bytes } from '../../testing/index.js';
 import { leaderClient } from './client.js';
-import type { ClientState } from './client-state.js';
-import type { ClientMessage, ClientRequest, ClientResponse } from './messages.js';
-import { type ClientOptions, clientOptions } from './options.js';
-
-type Body =
-  ProcessEvent<ClientMessage> extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
-
-const life = 2 ** 32;
-const opened = createStore().apply(1, encodeOpenSession('client', 'z'));
-const result = (text: string): Uint8Array => encodeAnswer({ kind: 'result', result: bytes(text) });
-const expired = encodeAnswer({ kind: 'session-expired' });
-
-function bytes(text: string): Uint8Array {
-  return Uint8Array.from(text, (letter) => letter.charCodeAt(0));
-}
-
-/** A client at `z`; numbers of requests are told without those of earlier lives. */
-class Client {
-  readonly state: ClientState;
-  nowMs = 0;
-
-  constructor(given: Partial<ClientOptions> = {}, self = 'z') {
-    const defaults = Object.fromEntries(
-      Object.entries(clientOptions).map(([name, { byDefault }]) => [name, byDefault]),
-    );
-    const options = { ...defaults, retryMinMs: 100, retryMaxMs: 400, ...given } as ClientOptions;
-    this.state = leaderClient.create({ self, run: 'run', voters: ['s1', 's2', 's3'], options, seed: 1 });
-    this.step({ type: 'start', disk: emptyDisk });
-  }
-
-  step(body: Body): readonly string[] {
-    const event = { ...body, now: this.nowMs } as ProcessEvent<ClientMessage>;
-    return leaderClient.step(this.state, event).map(lineOf);
-  }
-
-  write(request: number, operation = bytes('w')): readonly string[] {
-    return this.step({ type: 'propose', request, operation });
-  }
-
-  read(request: number, text = 'r'): readonly string[] {
-    return this.step({ type: 'read', request, operation: bytes(text) });
-  }
-
-  hear(from: string, leader: string | null, ...responses: readonly ClientResponse[]): readonly string[] {
-    const numbered = responses.map((response) => ({ ...response, request: life + response.request }));
-    return this.step({
-      type: 'deliver',
-      from,
-      message: { type: 'clientResponses', applied: 0, leader, responses: numbered },
-    });
-  }
-
-  wake(afterMs: number): readonly string[] {
-    this.nowMs += afterMs;
-    return this.step({ type: 'timeout', timer: 'retry' });
-  }
-}
-
-function lineOf(effect: Effect<ClientMessage>): string {
-  if (effect.type !== 'send') return told([effect])[0] ?? '';
-  const { to, message } = effect;
-  if (message.type === 'controlRequest') return `${to} <- ${message.request - life} ${message.action.kind}`;
-  return message.type === 'clientRequests'
-    ? `${to} <- ${message.requests.map(requestOf).join(', ')}`
-    : message.type;
-}
-
-/** A write with its place in the session, and the first that is not answered yet. */
-function requestOf({ request, mode, body }: ClientRequest): string {
-  const command = mode === 'read' ? null : decodeLogCommand(body);
-  if (command === null)
-    return `${request - life} ${mode}${body.length === 1 ? '' : ` of ${body.length} bytes`}`;
-  return command.kind === 'command'
-    ? `${request - life} write ${command.sequence} from ${command.firstUnanswered}`
-    : `${request - life} ${command.kind}`;
-}
+import {
+  busy,
+  Client,
+  down,
+  expired,
+  ok,
+  opened,
+  ready,
+  result,
+  retry,
+  transfer,
+  up,
+} from './testing/client.js';
 
 type Case = readonly [what: (z: Client) => readonly string[], does: readonly string[]];
 function play(z: Client, cases: readonly Case[]): void {
   for (const [what, does] of cases) expect(what(z)).toEqual(does);
-}
-const ok = (request: number, answer: Uint8Array): ClientResponse => ({
-  request,
-  status: 'ok',
-  result: answer,
-});
-const retry = (request: number): ClientResponse => ({ request, status: 'retry' });
-const busy = (request: number): ClientResponse => ({ request, status: 'busy' });
-const up = (peer: string) => (z: Client) => z.step({ type: 'peerUp', peer });
-const down = (peer: string) => (z: Client) => z.step({ type: 'peerDown', peer });
-function ready(given: Partial<ClientOptions> = {}): Client {
-  const z = new Client(given);
-  z.write(1);
-  z.hear('s1', 's1', ok(1, opened));
-  z.hear('s1', 's1', ok(2, result('x')));
-  return z;
 }
 
 test('what is empty asks for a session alone, once', () => {
@@ -460,62 +372,4 @@ test('a client is seen with its session, whom it asks, and what it waits for', (
     leader: 's1',
     detail: { session: 1, requests: 5, messages: 4 },
   });
-});
-
-const transfer = (request: number): Body => ({
-  type: 'control',
-  request,
-  action: { kind: 'transferLeadership', to: 's2' },
-});
-
-test('counts session expiry claims separately from commands', () => {
-  const claim = encodeClaim({ session: 7, lastUse: 9 });
-  play(ready({ clientRequestsMax: 1 }), [
-    [(z) => z.write(2), ['s1 <- 3 write 2 from 2']],
-    [(z) => z.write(3, claim), ['s1 <- 4 write 3 from 2']],
-    [(z) => z.write(4, claim), ['refuse, request 4, error busy']],
-    [(z) => z.hear('s1', 's1', ok(3, result('x'))), ['reply, request 2, result "x"']],
-    [(z) => z.write(5), ['s1 <- 5 write 4 from 3']],
-  ]);
-});
-
-test('sends a control request while the command window is full', () => {
-  const z = ready();
-  for (const request of [2, 3, 4, 5, 6]) z.read(request);
-  expect(z.step(transfer(7))).toEqual(['s1 <- 8 transferLeadership']);
-});
-
-test('gives a waiting control request the next free slot, so that it can cancel a stuck one', () => {
-  const z = ready();
-  for (const request of [3, 4, 5, 6]) z.step(transfer(request));
-  const cancel = { kind: 'reconfigure', voters: ['s1', 's2', 's3'] } as const;
-  expect(z.step({ type: 'control', request: 7, action: cancel })).toEqual([]);
-  expect(z.wake(100).filter((line) => line.includes('<-'))).toEqual([
-    's2 <- 7 reconfigure',
-    's2 <- 3 transferLeadership',
-    's2 <- 4 transferLeadership',
-    's2 <- 5 transferLeadership',
-  ]);
-});
-
-test('does not run further ahead of an unanswered command than the store keeps answers', () => {
-  const z = ready();
-  z.write(2);
-  const replies: string[] = [];
-  for (let id = 4; id < answersMax + 3; id++) {
-    z.write(id);
-    replies.push(...z.hear('s1', 's1', ok(id, result('x'))));
-  }
-  expect([replies.length, z.state.nextSequence]).toEqual([answersMax - 1, answersMax + 2]);
-  const [id, sequence] = [answersMax + 3, answersMax + 2];
-  play(z, [
-    [(each) => each.write(id), []],
-    [(each) => each.read(id + 1), [`s1 <- ${id + 1} read`]],
-    [(each) => each.hear('s1', 's1', busy(3)), ['retry in 20 ms']],
-    [(each) => each.wake(20).filter((line) => line.includes('<-')), ['s1 <- 3 write 2 from 2']],
-    [
-      (each) => each.hear('s1', 's1', ok(3, result('x'))),
-      ['reply, request 2, result "x"', `s1 <- ${id} write ${sequence} from ${sequence}`],
-    ],
-  ]);
 });

@@ -1,0 +1,147 @@
+import { expect, test } from 'vitest';
+import { answersMax, encodeAnswer, encodeClaim } from '../../store/index.js';
+import { bytes } from '../../testing/index.js';
+import { busy, Client, down, expired, ok, ready, result, retry, transfer, up } from './testing/client.js';
+
+test('counts session expiry claims separately from commands', () => {
+  const claim = encodeClaim({ session: 7, lastUse: 9 });
+  const z = ready({ clientRequestsMax: 1 });
+  expect(z.write(2)).toEqual(['s1 <- 3 write 2 from 2']);
+  expect(z.write(3, claim)).toEqual(['s1 <- 4 write 3 from 2']);
+  expect(z.write(4, claim)).toEqual(['refuse, request 4, error busy']);
+  expect(z.hear('s1', 's1', ok(3, result('x')))).toEqual(['reply, request 2, result "x"']);
+  expect(z.write(5)).toEqual(['s1 <- 5 write 4 from 3']);
+});
+
+test('sends a control request while the command window is full', () => {
+  const z = ready();
+  for (const request of [2, 3, 4, 5, 6]) z.read(request);
+  expect(z.step(transfer(7))).toEqual(['s1 <- 8 transferLeadership']);
+});
+
+test('gives a waiting control request the next free slot, so that it can cancel a stuck one', () => {
+  const z = ready();
+  for (const request of [3, 4, 5, 6]) z.step(transfer(request));
+  const cancel = { kind: 'reconfigure', voters: ['s1', 's2', 's3'] } as const;
+  expect(z.step({ type: 'control', request: 7, action: cancel })).toEqual([]);
+  expect(z.wake(100).filter((line) => line.includes('<-'))).toEqual([
+    's2 <- 7 reconfigure',
+    's2 <- 3 transferLeadership',
+    's2 <- 4 transferLeadership',
+    's2 <- 5 transferLeadership',
+  ]);
+});
+
+test('does not run further ahead of an unanswered command than the store keeps answers', () => {
+  const z = ready();
+  z.write(2);
+  const replies: string[] = [];
+  for (let id = 4; id < answersMax + 3; id++) {
+    z.write(id);
+    replies.push(...z.hear('s1', 's1', ok(id, result('x'))));
+  }
+  expect([replies.length, z.state.nextSequence]).toEqual([answersMax - 1, answersMax + 2]);
+  const [id, sequence] = [answersMax + 3, answersMax + 2];
+  expect(z.write(id)).toEqual([]);
+  expect(z.read(id + 1)).toEqual([`s1 <- ${id + 1} read`]);
+  z.hear('s1', 's1', busy(3));
+  expect(z.wake(20).at(-1)).toBe('s1 <- 3 write 2 from 2');
+  expect(z.hear('s1', 's1', ok(3, result('x'))).at(-1)).toBe(
+    `s1 <- ${id} write ${sequence} from ${sequence}`,
+  );
+});
+
+test.each([busy, retry])('treats a command that is waiting for a retry as unanswered (%#)', (response) => {
+  const z = ready();
+  z.write(2);
+  z.hear('s1', null, response(3));
+  expect(z.write(3)).toEqual(['s1 <- 4 write 3 from 2']);
+  z.hear('s1', 's1', ok(4, result('x')));
+  expect(z.write(4)).toEqual(['s1 <- 5 write 4 from 2']);
+  expect(z.wake(20).at(-1)).toBe('s1 <- 3 write 2 from 2');
+});
+
+test('treats a command as unanswered while an earlier read is pending, and until it times out', () => {
+  const z = ready({ requestTimeoutMs: 5_000 });
+  z.read(2);
+  z.write(3);
+  z.nowMs += 50;
+  expect(z.write(4)).toEqual(['s1 <- 5 write 3 from 2']);
+  expect(z.wake(4_950).at(-1)).toBe('s2 <- 5 write 3 from 3');
+});
+
+test('keeps the sequence number of a command when the link to the leader is lost', () => {
+  const z = ready();
+  for (const peer of ['s1', 's2']) up(peer)(z);
+  z.write(2);
+  z.write(3);
+  expect(down('s1')(z)).toEqual(['z <- 3 write 2 from 2, 4 write 3 from 2']);
+});
+
+test('never resends a command in a new session, even if it was only waiting for a retry', () => {
+  const z = ready();
+  z.write(2);
+  z.write(3);
+  z.hear('s1', 's1', busy(3));
+  expect(z.hear('s1', 's1', ok(4, expired))).toEqual([
+    'refuse, request 3, error session-expired',
+    'refuse, request 2, error session-expired',
+  ]);
+  expect(z.wake(20)).toEqual([]);
+});
+
+test('keeps its session when the store rejects one command', () => {
+  const z = ready();
+  z.write(2);
+  const rejected = encodeAnswer({ kind: 'bad-command', why: 'no such operation' });
+  expect(z.hear('s1', 's1', ok(3, rejected))).toEqual(['refuse, request 2, error bad-command']);
+  expect(z.write(3)).toEqual(['s1 <- 4 write 3 from 3']);
+});
+
+test('ignores an answer to a request of an earlier incarnation', () => {
+  const z = new Client();
+  z.step({ type: 'start', disk: { ...emptyDisk, values: { incarnation: 1 } } });
+  z.read(1);
+  expect(z.hear('s1', 's1', ok(1, bytes('stale')))).toEqual([]);
+});
+
+test('does not count a pending control request as silence while a command is in flight', () => {
+  const z = ready();
+  z.step(transfer(2));
+  z.nowMs += 50;
+  z.read(3);
+  expect(z.wake(50).at(-1)).toBe('s1 <- 3 transferLeadership');
+});
+
+test('moves on to another server when the leader is silent about a control request only', () => {
+  const z = ready();
+  z.step(transfer(2));
+  expect(z.wake(100).at(-1)).toBe('s2 <- 3 transferLeadership');
+});
+
+test('waits before it retries a control request that the leader was too busy for', () => {
+  const z = ready();
+  z.step(transfer(2));
+  expect(z.hear('s1', 's1', busy(3))).toEqual(['retry in 20 ms']);
+});
+
+test('skips a silent leader when it is next in turn', () => {
+  const z = ready();
+  z.hear('s1', 's2');
+  z.read(2);
+  expect(z.wake(100).at(-1)).toBe('s3 <- 3 read');
+});
+
+test('does not count the opening of a session against the request limit', () => {
+  const z = new Client({ clientRequestsMax: 2 });
+  z.write(1);
+  expect(z.write(2)).toEqual([]);
+});
+
+test('resends everything when its own server announces a new leader, but not when it merely answers', () => {
+  const z = ready();
+  z.read(2);
+  z.read(3);
+  expect(z.hear('z', 's2', ok(3, bytes('x')))).toEqual(['reply, request 2, result "x"']);
+  expect(z.hear('z', 's3')).toEqual(['s3 <- 4 read']);
+});

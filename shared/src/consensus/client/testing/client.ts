@@ -1,0 +1,99 @@
+import { type Effect, emptyDisk, type ProcessEvent } from '../../../core/index.js';
+import { createStore, decodeLogCommand, encodeAnswer, encodeOpenSession } from '../../../store/index.js';
+import { bytes, told } from '../../../testing/index.js';
+import { leaderClient } from '../client.js';
+import type { ClientState } from '../client-state.js';
+import type { ClientMessage, ClientRequest, ClientResponse } from '../messages.js';
+import { type ClientOptions, clientOptions } from '../options.js';
+
+type Body =
+  ProcessEvent<ClientMessage> extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
+
+const life = 2 ** 32;
+export const opened = createStore().apply(1, encodeOpenSession('client', 'z'));
+export const result = (text: string): Uint8Array => encodeAnswer({ kind: 'result', result: bytes(text) });
+export const expired = encodeAnswer({ kind: 'session-expired' });
+
+/** A client at `z`; numbers of requests are told without those of earlier lives. */
+export class Client {
+  readonly state: ClientState;
+  nowMs = 0;
+
+  constructor(given: Partial<ClientOptions> = {}, self = 'z') {
+    const defaults = Object.fromEntries(
+      Object.entries(clientOptions).map(([name, { byDefault }]) => [name, byDefault]),
+    );
+    const options = { ...defaults, retryMinMs: 100, retryMaxMs: 400, ...given } as ClientOptions;
+    this.state = leaderClient.create({ self, run: 'run', voters: ['s1', 's2', 's3'], options, seed: 1 });
+    this.step({ type: 'start', disk: emptyDisk });
+  }
+
+  step(body: Body): readonly string[] {
+    const event = { ...body, now: this.nowMs } as ProcessEvent<ClientMessage>;
+    return leaderClient.step(this.state, event).map(lineOf);
+  }
+
+  write(request: number, operation = bytes('w')): readonly string[] {
+    return this.step({ type: 'propose', request, operation });
+  }
+
+  read(request: number, text = 'r'): readonly string[] {
+    return this.step({ type: 'read', request, operation: bytes(text) });
+  }
+
+  hear(from: string, leader: string | null, ...responses: readonly ClientResponse[]): readonly string[] {
+    const numbered = responses.map((response) => ({ ...response, request: life + response.request }));
+    return this.step({
+      type: 'deliver',
+      from,
+      message: { type: 'clientResponses', applied: 0, leader, responses: numbered },
+    });
+  }
+
+  wake(afterMs: number): readonly string[] {
+    this.nowMs += afterMs;
+    return this.step({ type: 'timeout', timer: 'retry' });
+  }
+}
+
+function lineOf(effect: Effect<ClientMessage>): string {
+  if (effect.type !== 'send') return told([effect])[0] ?? '';
+  const { to, message } = effect;
+  if (message.type === 'controlRequest') return `${to} <- ${message.request - life} ${message.action.kind}`;
+  return message.type === 'clientRequests'
+    ? `${to} <- ${message.requests.map(requestOf).join(', ')}`
+    : message.type;
+}
+
+/** A write with its place in the session, and the first that is not answered yet. */
+function requestOf({ request, mode, body }: ClientRequest): string {
+  const command = mode === 'read' ? null : decodeLogCommand(body);
+  if (command === null)
+    return `${request - life} ${mode}${body.length === 1 ? '' : ` of ${body.length} bytes`}`;
+  return command.kind === 'command'
+    ? `${request - life} write ${command.sequence} from ${command.firstUnanswered}`
+    : `${request - life} ${command.kind}`;
+}
+
+export const ok = (request: number, answer: Uint8Array): ClientResponse => ({
+  request,
+  status: 'ok',
+  result: answer,
+});
+export const retry = (request: number): ClientResponse => ({ request, status: 'retry' });
+export const busy = (request: number): ClientResponse => ({ request, status: 'busy' });
+export const up = (peer: string) => (z: Client) => z.step({ type: 'peerUp', peer });
+export const down = (peer: string) => (z: Client) => z.step({ type: 'peerDown', peer });
+export function ready(given: Partial<ClientOptions> = {}): Client {
+  const z = new Client(given);
+  z.write(1);
+  z.hear('s1', 's1', ok(1, opened));
+  z.hear('s1', 's1', ok(2, result('x')));
+  return z;
+}
+
+export const transfer = (request: number): Body => ({
+  type: 'control',
+  request,
+  action: { kind: 'transferLeadership', to: 's2' },
+});
