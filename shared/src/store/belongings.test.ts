@@ -348,6 +348,14 @@ describe('ownership', () => {
     expect(belongings.watch(placeOfSize(watchBytesMax), by(4), undefined)).toBe(true);
   });
 
+  it('drops the watches and undelivered events of a released session', () => {
+    const belongings = new Belongings();
+    for (const [i, place] of ['fired', 'pending'].entries()) belongings.watch(place, by(i + 1), undefined);
+    belongings.fire('fired', 3);
+    belongings.release(1);
+    expect([belongings.isWatched, belongings.takeUntold()]).toEqual([false, []]);
+  });
+
   it('does not delete a recreated entry when its former owner expires', () => {
     for (const path of ['/a', '/b']) ann.run(create(path, { ephemeral: true }));
     bob.run(remove('/a'));

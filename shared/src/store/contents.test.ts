@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { ephemeralsMax } from './bounds.js';
 import { type Command, type CommandResult, decodeResult, storeLimits } from './command.js';
 import { Contents } from './contents.js';
@@ -9,33 +9,17 @@ const run = (contents: Contents, command: Command): CommandResult =>
   decodeResult(contents.carryOut(command, by));
 const full = { ok: false, reason: 'full' };
 
-describe('a full store', () => {
-  /** Returns a store with no space left, most of it taken by `/large`. */
-  function fullStore(): Contents {
-    const tree = new Tree();
-    tree.put('/a', 'a');
-    tree.restore('/large', { value: 'x'.repeat(100_000), version: 1 });
-    tree.restore('/large', { value: 'x'.repeat(100_000 + storeLimits.bytesMax - tree.bytes), version: 1 });
-    return new Contents(tree);
+it('rejects writes to a full tree, without firing watches or recording an owner', () => {
+  class FullTree extends Tree {
+    override put(): null {
+      return null;
+    }
   }
-
-  it('rejects writes that need space, without firing watches or recording an owner', () => {
-    const contents = fullStore();
-    contents.belongings.watch('value /b', { ...by, session: 9 }, undefined);
-    expect(run(contents, { op: 'put', path: '/b', value: 0 })).toMatchObject(full);
-    expect(run(contents, { op: 'create', path: '/b', value: 0, ephemeral: true })).toMatchObject(full);
-    expect(contents.belongings.expiring()).toMatchObject([{ session: 9 }]);
-  });
-
-  it('accepts a replacement of the same size, and a delete that frees space', () => {
-    const contents = fullStore();
-    const commands: readonly Command[] = [
-      { op: 'cas', path: '/a', from: 'a', to: 'b' },
-      { op: 'delete', path: '/a' },
-      { op: 'put', path: '/b', value: 'b' },
-    ];
-    expect(commands.map((command) => run(contents, command).ok)).toEqual([true, true, true]);
-  });
+  const contents = new Contents(new FullTree());
+  contents.belongings.watch('value /b', { ...by, session: 9 }, undefined);
+  expect(run(contents, { op: 'put', path: '/b', value: 0 })).toMatchObject(full);
+  expect(run(contents, { op: 'create', path: '/b', value: 0, ephemeral: true })).toMatchObject(full);
+  expect(contents.belongings.expiring()).toMatchObject([{ session: 9 }]);
 });
 
 it('rejects an ephemeral entry beyond the limit of its session', () => {

@@ -123,3 +123,11 @@ test('announces a new leader to the local client, and fired watches to their own
   const message = { type: 'clientResponses', leader: 's2', applied: 4, responses: [] };
   expect(effects).toEqual(['s1', 'a'].map((to) => ({ type: 'send', to, instance: 'client', message })));
 });
+
+test('fills each message of a long answer up to the byte limit', () => {
+  const effects: Effect<ClientResponses>[] = [];
+  const half = new Uint8Array(requestBytesPerMessageMax / 2);
+  const responses = [1, 2, 3, 4].map((request) => ({ request, status: 'ok', result: half }) as const);
+  respond({ state: { leader: null, appliedIndex: 0 }, effects }, 'a', responses);
+  expect(effects).toHaveLength(2);
+});

@@ -254,3 +254,31 @@ describe('a client whose cluster has got other voters (dissertation 6.1)', () =>
     expect(next?.to).toBe('s2');
   });
 });
+
+describe('former servers', () => {
+  const announce = (client: Client, index: number, servers: readonly string[]) =>
+    client.hear('z', { type: 'clusterServers', configuration: { term: 1, index }, servers });
+
+  it('are remembered across a restart, most recent first, without the current ones', () => {
+    const client = new Client();
+    announce(client, 1, ['s1', 'a']);
+    const restarted = new Client({}, heldAfter(announce(client, 2, ['s1', 's2', 'b'])));
+    expect(restarted.state.former).toEqual(['a', 's3']);
+  });
+
+  it('are limited to two configurations', () => {
+    const client = new Client();
+    for (let index = 1; index <= 30; index++) announce(client, index, [`n${index}`]);
+    expect(client.state.former).toHaveLength(18);
+  });
+
+  it('cannot answer a request, even when no current server is reachable', () => {
+    const client = new Client();
+    client.step({ type: 'peerUp', now: client.nowMs, peer: 's1' });
+    announce(client, 1, ['a']);
+    const [{ id = 0 } = {}] = asked(client.control({ kind: 'transferLeadership', to: 'a' }));
+    const done = { request: id, status: 'ok', result: new Uint8Array() } as const;
+    expect(client.answer('s1', done)).toEqual([]);
+    expect(client.answer('a', done)).toMatchObject([{ type: 'reply' }]);
+  });
+});

@@ -85,8 +85,19 @@ describe('a client whose reads may be old', () => {
     answer(a, 'b', 5);
     read(a);
     expect(asked(a.fire('retry', a.state.options.retryMinMs - 1))).toEqual([]);
-    answer(a, 'a', 6);
-    expect(a.state.requests).toEqual([]);
+    expect(asked(answer(a, 'a', 4, 'retry'))).toEqual(['b']);
+  });
+
+  test('unwraps the result of a local read that comes with events', () => {
+    const a = client('a', 'b', 'c');
+    read(a);
+    answer(a, 'b', 5);
+    read(a);
+    const news = { sessionMs: 0, events: [[1, 2, 3]] } as const;
+    expect(answer(a, 'a', 5, encodeAnswer({ kind: 'result', result, news }))).toMatchObject([
+      { type: 'notify' },
+      { type: 'reply', result },
+    ]);
   });
 
   test('reads from the leader unless local reads are enabled', () => {

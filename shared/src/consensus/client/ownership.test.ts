@@ -279,3 +279,28 @@ test('carries unsent writes and watches over to a new session, whose events are 
 test('sends an expiry claim in its own mode, so that only the leader’s is accepted', () => {
   expect(submit('propose', encodeClaim({ session: 3, lastUse: 4 }))?.mode).toBe('claim');
 });
+
+test('sets its timer for the next renewal', () => {
+  nowMs += 400;
+  expect(leaderClient.step(state, { type: 'timeout', timer: 'retry', now: nowMs })).toEqual([
+    { type: 'setTimer', timer: 'retry', afterMs: 600 },
+  ]);
+});
+
+test('does not report a renewal that times out', () => {
+  nextRenewal();
+  expect(after(60_000)).toEqual([]);
+});
+
+test('answers a read while the session for a watch is still being opened', () => {
+  hear([nextRenewal(), encodeAnswer({ kind: 'session-expired' })]);
+  submit('propose', watch);
+  const read = submit('read', get);
+  expect([read?.body, hear([read, found])]).toEqual([get, ['reply']]);
+});
+
+test('gives a repeated read and the next request different ids', () => {
+  hear([submit('read', get), found]);
+  const [repeated] = sent.splice(0);
+  expect(submit('read', get)?.request).toBeGreaterThan(repeated?.request ?? Number.POSITIVE_INFINITY);
+});

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { emptyDisk } from '../../core/index.js';
 import { answersMax, encodeAnswer, encodeClaim } from '../../store/index.js';
 import { bytes } from '../../testing/index.js';
 import { busy, Client, down, expired, ok, ready, result, retry, transfer, up } from './testing/client.js';
@@ -35,20 +36,16 @@ test('gives a waiting control request the next free slot, so that it can cancel 
 test('does not run further ahead of an unanswered command than the store keeps answers', () => {
   const z = ready();
   z.write(2);
-  const replies: string[] = [];
-  for (let id = 4; id < answersMax + 3; id++) {
-    z.write(id);
-    replies.push(...z.hear('s1', 's1', ok(id, result('x'))));
-  }
-  expect([replies.length, z.state.nextSequence]).toEqual([answersMax - 1, answersMax + 2]);
-  const [id, sequence] = [answersMax + 3, answersMax + 2];
-  expect(z.write(id)).toEqual([]);
-  expect(z.read(id + 1)).toEqual([`s1 <- ${id + 1} read`]);
+  // Skip ahead, as if all but one of the commands that fit had been sent and answered.
+  const last = answersMax + 1;
+  z.state.nextSequence = last;
+  expect(z.write(3)).toEqual([`s1 <- 4 write ${last} from 2`]);
+  z.hear('s1', 's1', ok(4, result('x')));
+  expect(z.write(4)).toEqual([]);
+  expect(z.read(5)).toEqual(['s1 <- 6 read']);
   z.hear('s1', 's1', busy(3));
   expect(z.wake(20).at(-1)).toBe('s1 <- 3 write 2 from 2');
-  expect(z.hear('s1', 's1', ok(3, result('x'))).at(-1)).toBe(
-    `s1 <- ${id} write ${sequence} from ${sequence}`,
-  );
+  expect(z.hear('s1', 's1', ok(3, result('x'))).at(-1)).toBe(`s1 <- 5 write ${last + 1} from ${last + 1}`);
 });
 
 test.each([busy, retry])('treats a command that is waiting for a retry as unanswered (%#)', (response) => {
@@ -133,9 +130,9 @@ test('skips a silent leader when it is next in turn', () => {
 });
 
 test('does not count the opening of a session against the request limit', () => {
-  const z = new Client({ clientRequestsMax: 2 });
+  const z = new Client({ clientRequestsMax: 1 });
   z.write(1);
-  expect(z.write(2)).toEqual([]);
+  expect(z.write(2, encodeClaim({ session: 7, lastUse: 9 }))).toEqual([]);
 });
 
 test('resends everything when its own server announces a new leader, but not when it merely answers', () => {
@@ -144,4 +141,22 @@ test('resends everything when its own server announces a new leader, but not whe
   z.read(3);
   expect(z.hear('z', 's2', ok(3, bytes('x')))).toEqual(['reply, request 2, result "x"']);
   expect(z.hear('z', 's3')).toEqual(['s3 <- 4 read']);
+});
+
+test('does not retry a control request that the leader refused', () => {
+  const z = ready();
+  z.step(transfer(2));
+  z.hear('s1', 's1', { request: 3, status: 'refused', reason: 'not-transferred' });
+  expect(z.wake(100)).toEqual([]);
+});
+
+test('keeps rotating through the servers when each of them names an unreachable leader', () => {
+  const z = ready();
+  z.read(2);
+  const asked = [100, 200, 400].map((ms) => {
+    const line = z.wake(ms).at(-1);
+    z.hear('s2', 's1');
+    return line;
+  });
+  expect(asked).toEqual(['s2 <- 3 read', 's3 <- 3 read', 'z <- 3 read']);
 });

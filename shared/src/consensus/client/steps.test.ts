@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { emptyDisk } from '../../core/index.js';
 import { bytes } from '../../testing/index.js';
 import { leaderClient } from './client.js';
 import {

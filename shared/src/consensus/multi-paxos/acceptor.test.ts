@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { counterMax } from '../../core/index.js';
-import { bytes } from '../../testing/index.js';
+import { bytes, sent } from '../../testing/index.js';
 import type { MultiPaxosMessage } from './messages.js';
 import { accept, accepted, electedLeader, heartbeat, lines, requests, Server, to } from './testing/server.js';
 
@@ -82,6 +82,7 @@ describe('phase 1b', () => {
   test('refuses other candidates while it leads', () => {
     const a = electedLeader();
     expect(a.hear('b', prepare(2))).toEqual([['b', { type: 'refused', ballot: 2, promised: 1 }]]);
+    expect(to('a', sent(a.deliver('a', prepare(1))))).toMatchObject([{ type: 'promise' }]);
     expect(a.state.role.name).toBe('leading');
   });
 });

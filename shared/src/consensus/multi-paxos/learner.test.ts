@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { emptyDisk } from '../../core/index.js';
 import { bytes } from '../../testing/index.js';
 import type { MultiPaxosMessage } from './messages.js';
+import { observe } from './observe.js';
 import { accept, heartbeat, lines, promise, Server, to } from './testing/server.js';
 
 const fetch = (from: number): MultiPaxosMessage => ({ type: 'fetch', from });
@@ -192,6 +193,15 @@ describe('installing a snapshot', () => {
     expect(receiveSnapshot(a, 2)).toEqual([]);
     expect(a.deliver('b', { type: 'snapshot', index: 5, ballot: 2 })).toEqual([]);
   });
+});
+
+test('reports as durable what a restart or an installed snapshot has put on disk', () => {
+  const a = learnerOf(['x', 'y']);
+  a.restart();
+  expect(observe(a.state).detail).toMatchObject({ durableIndex: 2 });
+  receiveSnapshot(a, 5);
+  a.step({ type: 'snapshotInstalled', index: 5 });
+  expect(observe(a.state).detail).toMatchObject({ durableIndex: 5 });
 });
 
 describe('a restart', () => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { counterMax, emptyDisk } from '../../core/index.js';
 import { bytes } from '../../testing/index.js';
 import type { MultiPaxosMessage, SlotProposal } from './messages.js';
-import { accept, electedLeader, heartbeat, lines, promise, Server, to } from './testing/server.js';
+import { accept, accepted, electedLeader, heartbeat, lines, promise, Server, to } from './testing/server.js';
 
 const five = ['a', 'b', 'c', 'd', 'e'];
 const proposal = (slot: number, ballot: number, text: string): SlotProposal => ({
@@ -10,11 +10,11 @@ const proposal = (slot: number, ballot: number, text: string): SlotProposal => (
   ballot,
   value: bytes(text),
 });
-const partial = (ballot: number, ...accepted: readonly SlotProposal[]): MultiPaxosMessage => ({
+const partial = (ballot: number, ...proposals: readonly SlotProposal[]): MultiPaxosMessage => ({
   type: 'promise',
   ballot,
   chosenIndex: 0,
-  accepted,
+  accepted: proposals,
   isWhole: false,
 });
 
@@ -28,7 +28,8 @@ function candidate(options: object = {}, voters?: readonly string[]): Server {
 
 describe('phase 1a', () => {
   test('starts the election timer at start-up', () => {
-    expect(lines(new Server().restart())).toEqual(['election timer reset']);
+    const a = new Server();
+    expect([lines(a.restart()), a.state.role.name]).toEqual([['election timer reset'], 'acceptor']);
   });
 
   test('sends a prepare for the slots after its log, once the ballot is on disk', () => {
@@ -72,6 +73,11 @@ describe('phase 1a', () => {
       'election timer reset',
       `no-ballot-left, highest ${counterMax}`,
     ]);
+  });
+
+  test('ignores phase 2 replies', () => {
+    expect(candidate().deliver('b', accepted(4, 1))).toEqual([]);
+    expect(candidate().deliver('b', { type: 'heard', ballot: 4, round: 1 })).toEqual([]);
   });
 
   test('ignores a timer of another role', () => {
@@ -139,7 +145,7 @@ describe('promises', () => {
 
   test('in several parts extend the election, and a duplicate part changes nothing', () => {
     const a = candidate();
-    const part = partial(4, proposal(1, 2, 'x'), proposal(3, 2, 'y'));
+    const part = partial(4, ...[1, 2, 3].map((slot) => proposal(slot, 2, 'x')));
     expect(lines(a.deliver('b', part))).toEqual(['b <- prepare, ballot 4, after 3', 'election timer reset']);
     expect(a.deliver('b', part)).toEqual([]);
   });
