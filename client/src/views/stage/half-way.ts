@@ -18,14 +18,15 @@ export async function halfWay(quorate: QuorateApi, others: readonly string[], sa
     await quorate.resume(run ?? undefined);
     await cutFrom(quorate, others.slice(Math.ceil(others.length / 2)));
     await quorate.broadcast(said);
-    await happens(
+    const isDelivered = await happens(
       quorate,
+      run,
       traced,
       (event) => event.type === 'delivery' && event.origin === self && others.includes(event.node),
     );
-    await quorate.crash();
+    if (isDelivered) await quorate.crash();
   } finally {
-    await quorate.faults.clear(run ?? undefined);
+    if (isRunning(quorate, run)) await quorate.faults.clear(run ?? undefined);
   }
 }
 
@@ -51,13 +52,13 @@ export async function proposeHalfWay(
     await cutFrom(quorate, others.slice(promising));
     // It is never answered: its node crashes.
     quorate.propose(value).catch(() => undefined);
-    await happens(quorate, traced, (event) => hasNoted(event, self, 'value-free'));
+    if (!(await happens(quorate, run, traced, (event) => hasNoted(event, self, 'value-free')))) return;
     for (const node of spared) await quorate.crash(node);
-    await happens(quorate, traced, (event) => hasNoted(event, acceptor, 'accepted'));
+    if (!(await happens(quorate, run, traced, (event) => hasNoted(event, acceptor, 'accepted')))) return;
     await quorate.crash();
     await quorate.pause(run ?? undefined, 'question');
   } finally {
-    await quorate.faults.clear(run ?? undefined);
+    if (isRunning(quorate, run)) await quorate.faults.clear(run ?? undefined);
   }
 }
 
@@ -72,14 +73,20 @@ function hasNoted(event: TraceEvent, node: string | undefined, code: string): bo
   return event.type === 'note' && event.node === node && event.code === code;
 }
 
-/** Waits until this is heard; in slow motion it takes its time. Rejects with `timeout`. */
+function isRunning(quorate: QuorateApi, run: string | null): boolean {
+  return quorate.status().run === run || quorate.groups.list().some((group) => group.run === run);
+}
+
+/** Resolves to true once a matching event is in the trace, or to false if the run stops first. Rejects with `timeout`. */
 async function happens(
   quorate: QuorateApi,
+  run: string | null,
   since: number,
   isIt: (event: TraceEvent) => boolean,
-): Promise<void> {
+): Promise<boolean> {
   for (let look = 0; look < looksMax; look++) {
-    if (quorate.trace(since).some(isIt)) return;
+    if (!isRunning(quorate, run)) return false;
+    if (quorate.trace(since).some(isIt)) return true;
     await new Promise((resolve) => setTimeout(resolve, lookEveryMs));
   }
   throw new QuorateError('timeout', 'It did not come to that in time. Press "Repair all", and try again.');
