@@ -16,7 +16,7 @@ test('a failed action shows its reason on every screen and above a dialog', asyn
   await page.keyboard.press('Space');
   const alert = page.getByRole('alert').filter({ hasText: 'The test refuses to resume.' });
   await expect(alert).toBeInViewport();
-  for (const screen of await page.locator('header nav').getByRole('button').all()) {
+  for (const screen of await page.getByRole('navigation', { name: 'Views' }).getByRole('button').all()) {
     await screen.dispatchEvent('click');
     await expect(alert).toBeInViewport();
   }
