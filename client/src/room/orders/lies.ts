@@ -161,8 +161,11 @@ export class Lies {
     this.#setOwn(run, by, spec === null ? null : { ...spec, club });
     // Another tab that gave this order tells everybody by itself.
     if (by === self) this.#recantOwn();
-    if (isSamePlan) done(null);
-    else this.#register(run, () => done(null));
+    if (isSamePlan) return done(null);
+    if (by === self) return this.#register(run, () => done(null));
+    // Another tab's order has a deadline, so its reply must not wait for a second round trip.
+    this.#register(run, () => undefined);
+    done(null);
   }
 
   #setOwn(run: RunEntry, by: NodeId, spec: LiarSpec | null): void {
