@@ -83,7 +83,7 @@ export const clients: readonly Mutant[] = [
     edits: [
       {
         file: 'store/store',
-        find: "return known.answer ?? encodeAnswer({ kind: 'bad-command', why: answered });",
+        find: 'return known.answer ?? encodeAnswer(resultDiscarded);',
         replace: 'return encodeAnswer(this.#carryOut(index, envelope));',
       },
     ],

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
-import { CounterSchema, counterMax, isLeap, nextCounter } from './counter.js';
+import { admitJump, CounterSchema, counterMax, jumpMax, nextCounter } from './counter.js';
 
 it('a counter of a peer is whole, not negative, and not above its end', () => {
   for (const given of [0, 1, Date.UTC(2100), counterMax])
@@ -15,7 +15,14 @@ it('the next value is beyond all that is known, and others take it even at the e
   expect(v.is(CounterSchema, nextCounter(counterMax))).toBe(true);
 });
 
-it('what leaps far ahead is no honest node’s', () => {
-  expect(isLeap(1_000_000, 0)).toBe(false);
-  expect(isLeap(counterMax, 1_000_000)).toBe(true);
+it('admits a jump of up to jumpMax at once, and never the last value', () => {
+  const guard = { rejectedJumps: 0 };
+  expect([3, 7, 7 + jumpMax].map((received) => admitJump(guard, received, 7))).toEqual([true, true, true]);
+  expect(admitJump(guard, counterMax, 7)).toBe(false);
+});
+
+it('admits a jump of three times jumpMax with the third message, every time', () => {
+  const guard = { rejectedJumps: 0 };
+  const admitted = Array.from({ length: 6 }, () => admitJump(guard, 3 * jumpMax, 0));
+  expect(admitted).toEqual([false, false, true, false, false, true]);
 });

@@ -14,10 +14,23 @@ export function nextCounter(...beyond: readonly number[]): number {
   return Math.min(counterMax, Math.max(...beyond) + 1);
 }
 
-/** Honest nodes never get so far ahead of each other: it would take them longer than a run lasts. */
-const leapMax = 2 ** 32;
+/** The most that a single message can add to a term, ballot, epoch, view, round or incarnation. Honest nodes never drift this far apart. */
+export const jumpMax = 2 ** 32;
 
-/** Whether a counter that a peer tells leaps so far ahead of the own one that going on from there would soon leave no number. */
-export function isLeap(told: number, known: number): boolean {
-  return told > known + leapMax;
+/** The part of a Process's state that `admitJump` uses. */
+export type JumpGuard = {
+  /** Number of jumps rejected since the last one that was admitted. Not persisted. */
+  rejectedJumps: number;
+};
+
+/**
+ * Returns whether a node whose counter is `known` may act on a peer's value, `received`. A jump of n times `jumpMax` takes n messages. One
+ * message therefore cannot exhaust the counter, and a node that is far behind still catches up, because its peers retransmit.
+ */
+export function admitJump(guard: JumpGuard, received: number, known: number): boolean {
+  const jump = received - known;
+  if (jump <= jumpMax) return true;
+  const isAdmitted = jump <= jumpMax * (guard.rejectedJumps + 1);
+  guard.rejectedJumps = isAdmitted ? 0 : guard.rejectedJumps + 1;
+  return isAdmitted;
 }

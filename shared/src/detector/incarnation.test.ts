@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { counterMax } from '../core/counter.js';
+import { counterMax, jumpMax } from '../core/counter.js';
 import { incarnationKey, reserved } from './incarnation.js';
 import { ping, TestDetector } from './testing/index.js';
 
@@ -62,15 +62,24 @@ describe('incarnations', () => {
     expect(node.sent('ping')).toEqual([]);
   });
 
-  it('are not raised by praise, nor beyond the end of all counters', () => {
+  it('are not raised by praise, nor exhausted by one accusation', () => {
     const node = TestDetector.begun(['b']);
     node.hear('b', ping(0, { updates: [{ node: 'a', status: 'alive', incarnation: 9 }] }));
     expect(node.state.incarnation.current).toBe(1);
     node.hear('b', ping(0, { accuses: counterMax }));
     node.persisted();
-    node.forget();
-    node.hear('b', ping(0, { accuses: counterMax }));
-    expect(node.state.incarnation.current).toBe(counterMax);
-    expect(node.effects.map(({ type }) => type)).toEqual(['send']);
+    expect(node.state.incarnation.current).toBe(1);
+  });
+
+  it('of another node cannot be raised so far that it could never refute a suspicion', () => {
+    const node = TestDetector.begun(['b', 'c']);
+    node.hear('b', ping(0, { updates: [{ node: 'c', status: 'suspect', incarnation: counterMax }] }));
+    expect(node.state.members['c']?.status).toBe('alive');
+  });
+
+  it('that are far ahead are accepted once they have been repeated', () => {
+    const node = TestDetector.begun(['b']);
+    for (let times = 0; times < 3; times++) node.hear('b', ping(0, { incarnation: 3 * jumpMax }));
+    expect(node.state.members['b']?.incarnation).toBe(3 * jumpMax);
   });
 });

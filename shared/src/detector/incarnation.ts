@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { CounterSchema, type DiskImage, nextCounter, note } from '../core/index.js';
+import { admitJump, CounterSchema, type DiskImage, nextCounter, note } from '../core/index.js';
 import type { Step } from './step.js';
 
 export const incarnationKey = 'incarnation';
@@ -22,6 +22,7 @@ export function defend(step: Step, accusedIn: number): void {
   const { incarnation } = step.state;
   const to = nextCounter(accusedIn);
   if (to <= incarnation.current) return;
+  if (!admitJump(step.state, accusedIn, incarnation.current)) return;
   if (to > incarnation.durableLimit) reserve(step, to);
   else refute(step, to);
 }

@@ -1,4 +1,4 @@
-import { type NodeId, note } from '../core/index.js';
+import { admitJump, type NodeId, note } from '../core/index.js';
 import { ping } from './heartbeat.js';
 import { defend } from './incarnation.js';
 import type { Update, Verdict } from './messages.js';
@@ -31,6 +31,7 @@ export function learn(step: Step, update: Update, isOwn = false): void {
     if (status === 'suspect') defend(step, incarnation);
     return;
   }
+  if (!admitJump(state, incarnation, state.members[node]?.incarnation ?? 0)) return;
   const member = state.members[node] ?? join(step, update);
   if (member === null || !overrides(update, member)) return;
   const was = member.status;

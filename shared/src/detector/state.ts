@@ -1,4 +1,11 @@
-import { type NodeId, type ProcessInit, type RandomState, seedRandom, type WriteId } from '../core/index.js';
+import {
+  type JumpGuard,
+  type NodeId,
+  type ProcessInit,
+  type RandomState,
+  seedRandom,
+  type WriteId,
+} from '../core/index.js';
 import type { Status, Verdict } from './messages.js';
 import type { DetectorOptions } from './options.js';
 import { deviationsAt, firstIntervals, type Rhythm, rhythmOf } from './phi.js';
@@ -70,7 +77,7 @@ export type Awake = {
 };
 
 /** Plain data. */
-export type DetectorState = {
+export type DetectorState = JumpGuard & {
   readonly self: NodeId;
   readonly options: DetectorOptions;
   /** Deviations above the mean at which φ reaches the thresholds. */
@@ -97,6 +104,7 @@ export function createState({ self, voters, options, seed }: ProcessInit<Detecto
   const others = voters.filter((node) => node !== self);
   return {
     self,
+    rejectedJumps: 0,
     options,
     probeDeviations: deviationsAt(options.probePhiTenths),
     suspectDeviations: deviationsAt(options.suspectPhiTenths),

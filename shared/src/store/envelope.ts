@@ -35,6 +35,13 @@ export type Answer =
   | { readonly kind: 'session-expired' }
   | { readonly kind: 'bad-command'; readonly why: string };
 
+/** The answer to a repeated command whose result has been discarded, because the session's `firstUnanswered` has passed it. */
+export const resultDiscarded = { kind: 'bad-command', why: 'the client has had this answer' } as const;
+
+export function isResultDiscarded(answer: Answer | null): boolean {
+  return answer?.kind === resultDiscarded.kind && answer.why === resultDiscarded.why;
+}
+
 const commandTag = 0;
 const openTag = 1;
 const answerKinds = ['opened', 'result', 'session-expired', 'bad-command'] as const;

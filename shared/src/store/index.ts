@@ -29,6 +29,7 @@ export {
   encodeOpenSession,
   isList,
   isOwnCommand,
+  isResultDiscarded,
   type LogCommand,
   readAnswer,
 } from './envelope.js';

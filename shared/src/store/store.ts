@@ -6,7 +6,14 @@ import { Belongings, type By, type SessionNews } from './belongings.js';
 import { chatPath, type Tally, tallyOf } from './chat.js';
 import { CommandError, decodeOperation, encodeRefusal, isLook } from './command.js';
 import { Contents } from './contents.js';
-import { type Answer, decodeLogCommand, type Envelope, encodeAnswer, isList } from './envelope.js';
+import {
+  type Answer,
+  decodeLogCommand,
+  type Envelope,
+  encodeAnswer,
+  isList,
+  resultDiscarded,
+} from './envelope.js';
 import { Sessions } from './sessions.js';
 import { decodeSnapshot, digestBytes, encodeSnapshot } from './snapshot.js';
 import { Tree } from './tree.js';
@@ -143,10 +150,8 @@ class TreeStore implements Store {
     switch (known.kind) {
       case 'unknown':
         return encodeAnswer({ kind: 'session-expired' });
-      case 'duplicate': {
-        const answered = 'the client has had this answer';
-        return known.answer ?? encodeAnswer({ kind: 'bad-command', why: answered });
-      }
+      case 'duplicate':
+        return known.answer ?? encodeAnswer(resultDiscarded);
       case 'new': {
         const answer = encodeAnswer(this.#carryOut(index, envelope));
         this.#sessions.keep(session, sequence, answer);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { counterMax } from '../core/index.js';
+import { counterMax, jumpMax } from '../core/index.js';
 import {
   everything,
   kindOf,
@@ -104,10 +104,10 @@ describe('the trace recorder', () => {
     expect(recorder.tick()).toBe(13);
   });
 
-  it('keeps a clock that others take, whatever a peer says of its own', () => {
+  it('does not let one message exhaust its clock', () => {
     const recorder = makeRecorder();
-    expect(recorder.merge(counterMax)).toBe(counterMax);
-    expect(recorder.tick()).toBe(counterMax);
+    expect(recorder.merge(counterMax)).toBe(jumpMax + 1);
+    expect(recorder.tick()).toBe(jumpMax + 2);
   });
 
   it('gives what is received a later clock than what was sent', () => {

@@ -1,4 +1,11 @@
-import { forgetOldest, type InstanceName, type NodeId, nextCounter, type RunId } from '../core/index.js';
+import {
+  forgetOldest,
+  type InstanceName,
+  jumpMax,
+  type NodeId,
+  nextCounter,
+  type RunId,
+} from '../core/index.js';
 import { Allowance, roughBytes, type TraceLimits } from './allowance.js';
 import { piecesMax, type TraceBody, type TraceEvent } from './events.js';
 import { isHappening, kindOf } from './kinds.js';
@@ -68,9 +75,9 @@ export class Recorder {
     return this.numbers.clock;
   }
 
-  /** Lamport's rule for a receipt: beyond both one's own clock and the message's. */
+  /** Lamport's rule for a receipt: beyond both one's own clock and the message's. One message advances it by at most `jumpMax`. */
   merge(remote: number): number {
-    this.numbers.clock = nextCounter(this.numbers.clock, remote);
+    this.numbers.clock = nextCounter(this.numbers.clock, Math.min(remote, this.numbers.clock + jumpMax));
     return this.numbers.clock;
   }
 

@@ -144,10 +144,11 @@ export function signNext(
   const isSame =
     coHosts.length === base.charter.coHosts.length &&
     coHosts.every((id, i) => id === base.charter.coHosts[i]);
-  if (isSame) return signDocument(signer, base.signed, document, done);
+  // A co-host can sign any version number. The host then starts the numbers again, under a new charter.
+  const mustRenumber = document.version > counterMax / 2 && signer.node === document.host;
+  if (isSame && !mustRenumber) return signDocument(signer, base.signed, document, done);
   const version = nextCounter(base.charter.version);
-  // Under a new charter numbers can begin anew: a co-host that has used them all up stops nobody.
-  const first = document.version === counterMax ? { ...document, version: 1 } : document;
+  const first = mustRenumber ? { ...document, version: 1 } : document;
   signAll(signer, { ...base.charter, version, coHosts: [...coHosts] }, first, done);
 }
 

@@ -1,4 +1,12 @@
-import type { ControlAction, Effect, Index, NodeId, RequestId, WriteId } from '../../core/index.js';
+import type {
+  ControlAction,
+  Effect,
+  Index,
+  JumpGuard,
+  NodeId,
+  RequestId,
+  WriteId,
+} from '../../core/index.js';
 import type { ConfigurationId } from './configuration-id.js';
 import type { ClientMessage } from './messages.js';
 import type { LeaderClientOptions } from './options.js';
@@ -25,7 +33,7 @@ export type Request = {
 };
 
 /** Raft's dissertation, section 6.3. Plain data. */
-export type ClientState = {
+export type ClientState = JumpGuard & {
   readonly self: NodeId;
   /** Drawn for this life alone. */
   readonly seed: number;

@@ -57,6 +57,7 @@ export const leaderClient: Process<ClientState, ClientMessage, LeaderClientOptio
 function create({ self, options, voters, seed }: ProcessInit<LeaderClientOptions>): ClientState {
   return {
     self,
+    rejectedJumps: 0,
     seed,
     options,
     servers: voters,

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type NodeId, NodeNameSchema } from '../../core/index.js';
+import { admitJump, type NodeId, NodeNameSchema } from '../../core/index.js';
 import type { ClientState, ClientStep } from './client-state.js';
 import { isNewer, votersMax } from './configuration-id.js';
 import { type ClientMessage, type ClusterServers, clientSchemas, votersSchema } from './messages.js';
@@ -21,6 +21,7 @@ export function recallServers(state: ClientState, values: { readonly [key: strin
 export function onClusterServers(step: ClientStep, message: ClusterServers): void {
   const { state, effects } = step;
   if (!isNewer(message.configuration, state.configuration)) return;
+  if (!admitJump(state, message.configuration.term, state.configuration.term)) return;
   takeServers(state, message);
   state.lastWrite += 1;
   const ops = [

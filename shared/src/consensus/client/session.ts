@@ -2,6 +2,7 @@ import {
   encodeEnvelope,
   encodeOpenSession,
   isList,
+  isResultDiscarded,
   isWatch,
   readAnswer,
   renewal,
@@ -56,7 +57,9 @@ export function onResult(step: Step, request: Request, result: Uint8Array): void
     return reply(step, request, answer.result);
   }
   // Nothing is wrong with a renewal: where it is refused the session is of no use any more, and asking again would never end.
-  const isExpired = answer?.kind === 'session-expired' || request.request === null;
+  // The same holds if the result of a pending command was discarded: a faulty server has used up the session's sequence numbers.
+  const isExpired =
+    answer?.kind === 'session-expired' || request.request === null || isResultDiscarded(answer);
   if (request.request !== null) refuse(step, request.request, isExpired ? 'session-expired' : 'bad-command');
   if (isExpired) expireSession(step);
 }

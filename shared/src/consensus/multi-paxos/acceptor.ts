@@ -1,4 +1,4 @@
-import { isLeap, type NodeId, nextInt, note, type Reign, record } from '../../core/index.js';
+import { admitJump, type NodeId, nextInt, note, type Reign, record } from '../../core/index.js';
 import { answerAllRetry, tellLeader } from '../client/index.js';
 import { grantLease, lastIndex, ownerOf, promise, writeHardState } from '../log/index.js';
 import { fetchMissing, learnAccepted } from './learner.js';
@@ -147,8 +147,8 @@ export function resetElectionTimer(step: Step): void {
 }
 
 /** The ballot is its sender's, and no lie that would leave no number above it. */
-function isOwn({ voters, promised }: MultiPaxosState, from: NodeId, ballot: Reign): boolean {
-  return ownerOf(ballot, voters) === from && !isLeap(ballot, promised);
+function isOwn(state: MultiPaxosState, from: NodeId, ballot: Reign): boolean {
+  return ownerOf(ballot, state.voters) === from && admitJump(state, ballot, state.promised);
 }
 
 /** A refusal binds nobody, and so waits for no write. */

@@ -1,4 +1,4 @@
-import { type Index, isLeap, majority, type NodeId, note } from '../../core/index.js';
+import { admitJump, type Index, majority, type NodeId, note } from '../../core/index.js';
 import { ballotAbove, createLease, createRequests, lastIndex, noGuard, promise } from '../log/index.js';
 import { raisePromise, resetElectionTimer, stepDown } from './acceptor.js';
 import { beginLeading } from './leader.js';
@@ -103,8 +103,7 @@ export function leadIfPromised(step: Step, role: PreparingRole): void {
 export function onRefused(step: Step, { ballot, promised }: Refused): void {
   const { role } = step.state;
   if (role.name === 'acceptor' || role.ballot !== ballot || promised <= ballot) return;
-  // Only a liar has promised a ballot that nobody has come near to.
-  if (isLeap(promised, ballot)) return;
+  if (!admitJump(step.state, promised, ballot)) return;
   // A candidate waits for its timer: two that answer each other's refusals at once would go on for ever.
   if (role.name === 'leading') prepare(step, promised);
 }

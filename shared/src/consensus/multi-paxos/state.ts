@@ -1,6 +1,7 @@
 import {
   assert,
   type Index,
+  type JumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
@@ -67,31 +68,32 @@ export type SnapshotMeta = {
 };
 
 /** Plain data. */
-export type MultiPaxosState = Applying<SnapshotMeta> & {
-  readonly self: NodeId;
-  readonly voters: readonly NodeId[];
-  readonly options: MultiPaxosOptions;
-  readonly random: RandomState;
-  /** The highest ballot that this acceptor has promised. */
-  promised: Reign;
-  /** What it has accepted in slots that it does not know to be chosen. */
-  readonly accepted: { [slot: Index]: Proposal };
-  /** What is chosen, in order, from the first slot on. */
-  readonly log: Log<{ readonly ballot: Reign }, Proposal>;
-  role: Role;
-  /** Ballots that it has begun since it last heard a leader. */
-  inVain: number;
-  /** Who leads, as far as this server knows. */
-  leader: NodeId | null;
-  /** Whom it has heard leading, and until when it therefore helps nobody else to lead: a granter's half of a lease. */
-  guard: Guard;
-  /** When it last asked somebody for what it lacks; null once it has been answered. */
-  fetchedAt: number | null;
-  /** Learners to whom the host is sending a snapshot. */
-  readonly transfers: NodeId[];
-  readonly durability: Durability;
-  nextQuery: number;
-};
+export type MultiPaxosState = JumpGuard &
+  Applying<SnapshotMeta> & {
+    readonly self: NodeId;
+    readonly voters: readonly NodeId[];
+    readonly options: MultiPaxosOptions;
+    readonly random: RandomState;
+    /** The highest ballot that this acceptor has promised. */
+    promised: Reign;
+    /** What it has accepted in slots that it does not know to be chosen. */
+    readonly accepted: { [slot: Index]: Proposal };
+    /** What is chosen, in order, from the first slot on. */
+    readonly log: Log<{ readonly ballot: Reign }, Proposal>;
+    role: Role;
+    /** Ballots that it has begun since it last heard a leader. */
+    inVain: number;
+    /** Who leads, as far as this server knows. */
+    leader: NodeId | null;
+    /** Whom it has heard leading, and until when it therefore helps nobody else to lead: a granter's half of a lease. */
+    guard: Guard;
+    /** When it last asked somebody for what it lacks; null once it has been answered. */
+    fetchedAt: number | null;
+    /** Learners to whom the host is sending a snapshot. */
+    readonly transfers: NodeId[];
+    readonly durability: Durability;
+    nextQuery: number;
+  };
 
 export type Step = WritingStepOf<MultiPaxosState, MultiPaxosMessage>;
 
@@ -122,6 +124,7 @@ export function createState({
   assert(voters.length > 0, 'a cluster has a voter');
   return {
     self,
+    rejectedJumps: 0,
     voters,
     options,
     random: seedRandom(seed, 'multi-paxos'),

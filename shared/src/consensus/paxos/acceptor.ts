@@ -1,4 +1,4 @@
-import { isLeap, type NodeId, note } from '../../core/index.js';
+import { admitJump, type NodeId, note } from '../../core/index.js';
 import { ownerOf } from '../log/index.js';
 import type { Accept, Prepare } from './messages.js';
 import { type Step, send, write } from './step.js';
@@ -42,7 +42,11 @@ export function tellAccepted(step: Step, to: NodeId): void {
 /** Whether this node accepts at all, and the ballot is its sender's and no lie that would leave no number above it. */
 function isForMe({ state }: Step, from: NodeId, ballot: number): boolean {
   const { self, acceptors, acceptor, voters } = state;
-  return acceptors.includes(self) && ownerOf(ballot, voters) === from && !isLeap(ballot, acceptor.promised);
+  return (
+    acceptors.includes(self) &&
+    ownerOf(ballot, voters) === from &&
+    admitJump(state, ballot, acceptor.promised)
+  );
 }
 
 /** A refusal binds nobody, and so waits for no write. */

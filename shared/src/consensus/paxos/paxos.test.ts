@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { counterMax, emptyDisk } from '../../core/index.js';
+import { counterMax, emptyDisk, jumpMax } from '../../core/index.js';
 import { bytes, delivered, Solo, sent } from '../../testing/index.js';
 import type { PaxosMessage, Proposal, Value } from './messages.js';
 import { standing } from './observe.js';
@@ -165,6 +165,14 @@ describe('a proposer (phase 1a, 2a)', () => {
     expect(a.deliver('b', { type: 'refused', ballot: 1, promised: far })).toEqual([]);
     expect(a.deliver('b', { type: 'prepare', ballot: far })).toEqual([]);
     expect(a.deliver('b', { type: 'accept', ballot: far, value: red })).toEqual([]);
+  });
+
+  test('promises a ballot that is far ahead once the proposer has repeated it', () => {
+    const a = solo();
+    a.start('b', 'c');
+    const ballot = 3 * jumpMax + 2;
+    for (let times = 0; times < 4; times++) a.deliver('b', { type: 'prepare', ballot });
+    expect(a.state.acceptor.promised).toBe(ballot);
   });
 
   test('says so where no number is left, and goes on as an acceptor', () => {

@@ -1,4 +1,4 @@
-import { assert, isLeap, majority, type NodeId, nextInt, note } from '../../core/index.js';
+import { admitJump, assert, majority, type NodeId, nextInt, note } from '../../core/index.js';
 import { ballotAbove } from '../log/index.js';
 import type { PaxosMessage, Promised, Proposal, Refused, Value } from './messages.js';
 import { type Step, send, write } from './step.js';
@@ -92,7 +92,7 @@ export function onRefused(step: Step, from: NodeId, { ballot, promised }: Refuse
   const { proposer, acceptors, options, random } = state;
   const current = proposer.ballot;
   if (!('ballot' in current) || current.ballot !== ballot || !acceptors.includes(from)) return;
-  if (isLeap(promised, ballot)) return;
+  if (!admitJump(state, promised, ballot)) return;
   proposer.highest = promised;
   proposer.preempted += 1;
   note(step, 'pre-empted', { ballot, promised, from });

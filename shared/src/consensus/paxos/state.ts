@@ -1,4 +1,5 @@
 import {
+  type JumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
@@ -56,29 +57,31 @@ export type Learner = {
 /** One user's request, which is answered with what is chosen. */
 export type Request = { readonly request: RequestId; readonly untilMs: number };
 
-export type PaxosState = Roles & {
-  readonly self: NodeId;
-  readonly voters: readonly NodeId[];
-  readonly options: PaxosOptions;
-  readonly random: RandomState;
-  readonly acceptor: Acceptor;
-  readonly proposer: Proposer;
-  readonly learner: Learner;
-  /** Oldest first. */
-  readonly requests: Request[];
-  /** Nodes that it has a link to. */
-  readonly peers: NodeId[];
-  lastWrite: WriteId;
-  durableWrite: WriteId;
-  /** The last write of what the acceptor has promised and accepted. */
-  acceptorWrite: WriteId;
-  /** The last write of a ballot's number. */
-  proposerWrite: WriteId;
-};
+export type PaxosState = JumpGuard &
+  Roles & {
+    readonly self: NodeId;
+    readonly voters: readonly NodeId[];
+    readonly options: PaxosOptions;
+    readonly random: RandomState;
+    readonly acceptor: Acceptor;
+    readonly proposer: Proposer;
+    readonly learner: Learner;
+    /** Oldest first. */
+    readonly requests: Request[];
+    /** Nodes that it has a link to. */
+    readonly peers: NodeId[];
+    lastWrite: WriteId;
+    durableWrite: WriteId;
+    /** The last write of what the acceptor has promised and accepted. */
+    acceptorWrite: WriteId;
+    /** The last write of a ballot's number. */
+    proposerWrite: WriteId;
+  };
 
 export function createState({ self, voters, options, seed }: ProcessInit<PaxosOptions>): PaxosState {
   return {
     self,
+    rejectedJumps: 0,
     voters,
     ...rolesOf(voters, options),
     options,

@@ -1,6 +1,7 @@
 import {
   assert,
   type Index,
+  type JumpGuard,
   type NodeId,
   type ProcessInit,
   type Reign,
@@ -104,7 +105,7 @@ export type BegunView = {
   readonly viewChanges: readonly SignedViewChange[];
 };
 
-export type PbftState = {
+export type PbftState = JumpGuard & {
   readonly self: NodeId;
   readonly options: PbftOptions;
   readonly group: Group;
@@ -189,6 +190,7 @@ export function createState(init: ProcessInit<PbftOptions>): PbftState {
   assert(init.voters.length > 0, 'a group has a replica');
   return {
     self: init.self,
+    rejectedJumps: 0,
     options: init.options,
     group: groupOf(init.voters),
     view: 0,

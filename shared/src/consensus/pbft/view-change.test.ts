@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { counterMax } from '../../core/index.js';
+import { counterMax, jumpMax } from '../../core/index.js';
 import { batchDigest, nullDigest } from './digests.js';
 import type { Batch } from './messages.js';
 import type { PbftState } from './state.js';
@@ -133,6 +133,14 @@ describe('a view change (4.4)', () => {
     group.say('r3', { type: 'viewChange', viewChange: viewChange('r3', counterMax) }, 'r0', 'r1', 'r2');
     group.pass(2 * group.options.viewTimeoutMaxMs);
     expect(group.ids.map((id) => group.state(id).view)).toEqual([0, 0, 0, 0]);
+  });
+
+  it('is joined by a replica that is far behind once f + 1 others have repeated it', () => {
+    const group = new TestGroup();
+    const view = 2 * jumpMax + 1;
+    for (const replica of ['r2', 'r2', 'r2', 'r3', 'r3', 'r3'])
+      group.say(replica, { type: 'viewChange', viewChange: viewChange(replica, view) }, 'r0');
+    expect(group.state('r0').view).toBe(view);
   });
 
   it('is on disk before it is said, and after a restart the replica says it again and nothing in the old view', () => {

@@ -1,4 +1,4 @@
-import { isLeap, note, type Reign } from '../../core/index.js';
+import { admitJump, note, type Reign } from '../../core/index.js';
 import { viewChangeFault } from './certificates.js';
 import { noteStable } from './checkpoints.js';
 import { viewChangeDigest } from './digests.js';
@@ -47,6 +47,7 @@ export function onViewChange(step: Step, viewChange: SignedViewChange): void {
   const { signer, body } = viewChange;
   if (body.view < state.view || (body.view === state.view && state.isActive)) return;
   if (signer === state.self && body.view !== state.view) return;
+  if (!admitJump(state, body.view, state.view)) return;
   const { checkpointInterval: interval, window } = state.options;
   const fault = viewChangeFault(state.group, viewChange, { interval, window });
   if (fault !== null) return note(step, 'view-change-refused', { from: signer, view: body.view, fault });
@@ -89,11 +90,11 @@ function join(step: Step): boolean {
   return true;
 }
 
-/** The views that others have asked for beyond this one; a leap is a lie, and from there nobody could go on. */
+/** The views that others have asked for beyond this one. */
 function laterViews({ viewChanges, view, group, self }: PbftState): readonly Reign[] {
   return group.replicas.flatMap((replica) => {
     const asked = viewChanges[replica]?.latest.body.view ?? 0;
-    return replica !== self && asked > view && !isLeap(asked, view) ? [asked] : [];
+    return replica !== self && asked > view ? [asked] : [];
   });
 }
 

@@ -182,9 +182,8 @@ describe('starting an election (5.2)', () => {
     expect(state).toMatchObject({ currentTerm: 3, votedFor: 'a', role: { name: 'candidate' } });
   });
 
-  it('is given up where a liar has raised the term to the last exact number: nobody could read the next', () => {
-    const state = server({ currentTerm: 1 }, { preVote: false });
-    deliver(state, 'b', { type: 'requestVoteResponse', term: Number.MAX_SAFE_INTEGER, voteGranted: false });
+  it('is given up if the term is the largest safe integer', () => {
+    const state = server({ currentTerm: Number.MAX_SAFE_INTEGER }, { preVote: false });
     const effects = timeout(state, 'election');
     expect(sent(effects)).toEqual([]);
     expect(notes(effects).map(({ code }) => code)).toContain('no-term-left');

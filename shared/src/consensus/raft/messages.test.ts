@@ -99,6 +99,8 @@ describe('messages', () => {
     ['a voter named twice', { ...messages[12], action: { kind: 'reconfigure', voters: ['a', 'a'] } }],
     ['no voters', { ...messages[12], action: { kind: 'reconfigure', voters: [] } }],
     ['a field too many', { ...messages[2], candidateId: 'b' }],
+    ['an entry from a future term', { ...messages[4], entries: [command(3)] }],
+    ['a snapshot from a future term', { ...messages[7], lastIncludedTerm: 3 }],
     ['a negative term', { ...messages[2], term: -1 }],
     ['a fraction', { ...messages[2], term: 1.5 }],
     ['a match index on a rejection', { ...messages[6], matchIndex: 3 }],

@@ -120,6 +120,9 @@ export const logEntrySchema = v.variant('kind', [
   v.strictObject({ term: whole, kind: v.literal('configuration'), configuration: configurationSchema }),
 ]);
 
+/** Such an entry would bypass the bound on term jumps, and its log would look the most up to date in every later election. */
+const futureTerm = 'an entry has a higher term than its leader';
+
 const lastLog = { term: whole, lastLogIndex: whole, lastLogTerm: whole };
 
 /** Checks a decoded frame's body. Throws `MessageError` with the reason when it is no message of Raft's. */
@@ -143,15 +146,18 @@ export const parseMessage = messageParser<RaftMessage>('Raft', {
     voteGranted: v.boolean(),
   }),
   timeoutNow: v.strictObject({ type: v.literal('timeoutNow'), term: whole }),
-  appendEntries: v.strictObject({
-    type: v.literal('appendEntries'),
-    term: whole,
-    prevLogIndex: whole,
-    prevLogTerm: whole,
-    entries: v.pipe(v.array(logEntrySchema), v.maxLength(entriesMax)),
-    leaderCommit: whole,
-    round: whole,
-  }),
+  appendEntries: v.pipe(
+    v.strictObject({
+      type: v.literal('appendEntries'),
+      term: whole,
+      prevLogIndex: whole,
+      prevLogTerm: whole,
+      entries: v.pipe(v.array(logEntrySchema), v.maxLength(entriesMax)),
+      leaderCommit: whole,
+      round: whole,
+    }),
+    v.check(({ term, entries }) => entries.every((entry) => entry.term <= term), futureTerm),
+  ),
   appendEntriesResponse: v.variant('success', [
     v.strictObject({
       type: v.literal('appendEntriesResponse'),
@@ -170,13 +176,19 @@ export const parseMessage = messageParser<RaftMessage>('Raft', {
       round: whole,
     }),
   ]),
-  installSnapshot: v.strictObject({
-    type: v.literal('installSnapshot'),
-    term: whole,
-    lastIncludedIndex: whole,
-    lastIncludedTerm: whole,
-    configuration: configurationAtSchema,
-  }),
+  installSnapshot: v.pipe(
+    v.strictObject({
+      type: v.literal('installSnapshot'),
+      term: whole,
+      lastIncludedIndex: whole,
+      lastIncludedTerm: whole,
+      configuration: configurationAtSchema,
+    }),
+    v.check(
+      ({ term, lastIncludedTerm, configuration }) => Math.max(lastIncludedTerm, configuration.term) <= term,
+      futureTerm,
+    ),
+  ),
   installSnapshotResponse: v.strictObject({
     type: v.literal('installSnapshotResponse'),
     term: whole,

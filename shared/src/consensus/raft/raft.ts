@@ -1,4 +1,12 @@
-import type { Effect, NodeId, Outcome, Process, ProcessEvent, WriteId } from '../../core/index.js';
+import {
+  admitJump,
+  type Effect,
+  type NodeId,
+  type Outcome,
+  type Process,
+  type ProcessEvent,
+  type WriteId,
+} from '../../core/index.js';
 import { answerExecuted, answerQueried, answerRetry, type ClientRequests, mayAsk } from '../client/index.js';
 import { endLease, markDurable, noteApplied, promise, waitOutLease } from '../log/index.js';
 import { votersOf } from './configuration.js';
@@ -174,6 +182,7 @@ function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void
   const { state } = step;
   // Neither a pre-vote nor a disruptive candidate may raise the term.
   if (message.type === 'requestPreVote') return onRequestPreVote(step, from, message);
+  if (!admitJump(state, message.term, state.currentTerm)) return;
   if (isDisruptive(step, from, message)) return;
   if (message.term > state.currentTerm) adoptTerm(step, message.term, from);
   // A pre-vote is granted by nodes of lower terms as well: its answer names the question instead.

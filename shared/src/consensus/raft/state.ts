@@ -1,6 +1,7 @@
 import {
   assert,
   type Index,
+  type JumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
@@ -119,31 +120,33 @@ export type SnapshotMeta = {
 };
 
 /** Figure 2's state, and what an implementation needs beside it. Plain data. */
-export type RaftState = Applying<SnapshotMeta> & {
-  readonly self: NodeId;
-  readonly options: RaftOptions;
-  readonly random: RandomState;
-  /** The newest of the log; see `configuration-history.ts`. */
-  configuration: Configuration;
-  readonly configurations: ConfigurationAt[];
-  currentTerm: Reign;
-  votedFor: NodeId | null;
-  log: Log;
-  role: Role;
-  leader: NodeId | null;
-  /** The transfer that this node had begun as a leader: who asked for it is answered once it is known who leads. */
-  handing: Pick<Transfer, 'to' | 'askers'> | null;
-  /** It has heard a leader, or may have, and helps nobody to lead for some time: not even that leader, should it begin anew. */
-  guard: Guard;
-  readonly durability: Durability;
-  nextQuery: number;
-};
+export type RaftState = JumpGuard &
+  Applying<SnapshotMeta> & {
+    readonly self: NodeId;
+    readonly options: RaftOptions;
+    readonly random: RandomState;
+    /** The newest of the log; see `configuration-history.ts`. */
+    configuration: Configuration;
+    readonly configurations: ConfigurationAt[];
+    currentTerm: Reign;
+    votedFor: NodeId | null;
+    log: Log;
+    role: Role;
+    leader: NodeId | null;
+    /** The transfer that this node had begun as a leader: who asked for it is answered once it is known who leads. */
+    handing: Pick<Transfer, 'to' | 'askers'> | null;
+    /** It has heard a leader, or may have, and helps nobody to lead for some time: not even that leader, should it begin anew. */
+    guard: Guard;
+    readonly durability: Durability;
+    nextQuery: number;
+  };
 
 export function createState(init: ProcessInit<RaftOptions>): RaftState {
   assert(init.voters.length > 0, 'a cluster has a voter');
   const configuration = configurationOf(init.voters);
   return {
     self: init.self,
+    rejectedJumps: 0,
     options: init.options,
     random: seedRandom(init.seed, 'raft'),
     configuration,

@@ -1,4 +1,12 @@
-import { compareIds, isLeap, majority, type NodeId, nextCounter, nextInt, note } from '../../core/index.js';
+import {
+  admitJump,
+  compareIds,
+  majority,
+  type NodeId,
+  nextCounter,
+  nextInt,
+  note,
+} from '../../core/index.js';
 import { answerAllRetry } from '../client/index.js';
 import { follow } from './follower.js';
 import { compareHistories } from './history.js';
@@ -104,7 +112,7 @@ export function endElection(step: Step, role: LookingRole, leader: NodeId): void
 export function onNotification(step: Step, from: NodeId, message: Notification): void {
   const { state } = step;
   const { role } = state;
-  if (isLeap(message.round, state.round)) return;
+  if (state.voters.includes(from) && !admitJump(state, message.round, state.round)) return;
   if (role.name === 'leading') {
     if (message.state !== 'looking') return;
     // An observer's rounds are its own.

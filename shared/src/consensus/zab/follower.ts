@@ -1,4 +1,4 @@
-import { assert, isLeap, type NodeId, note, type Reign } from '../../core/index.js';
+import { admitJump, assert, type NodeId, note, type Reign } from '../../core/index.js';
 import { tellLeader } from '../client/index.js';
 import { cutFrom, lastIndex, promise, resetTo, startAt } from '../log/index.js';
 import { lastZxid, type Transaction, zxidAt } from './history.js';
@@ -66,7 +66,7 @@ function ackEpochOf({ state }: Step, { epoch, to }: FollowingRole): AckEpoch {
 export function onLeaderInfo(step: Step, role: FollowingRole, { epoch }: LeaderInfo): boolean {
   const { state } = step;
   const { acceptedEpoch } = state.epochs;
-  if (isLeap(epoch, acceptedEpoch)) return false;
+  if (!admitJump(state, epoch, acceptedEpoch)) return false;
   if (epoch < acceptedEpoch) {
     note(step, 'epoch-refused', { from: role.to, epoch, accepted: acceptedEpoch });
     promise(step, role.to, { type: 'followerInfo', acceptedEpoch });
@@ -128,6 +128,8 @@ export function onSnap(step: Step, role: FollowingRole, message: Snap): void {
   const { of, index, zxid } = message;
   const isAsked = role.phase === 'discovery' && compareZxids(of, lastZxid(history)) === 0;
   if (!isAsked || state.installing !== null || state.taking !== null || index <= commitIndex) return;
+  // No later leader could continue a history that ends in a future epoch.
+  if (zxid.epoch > role.epoch) return;
   const meta = { zxid, compactedIndex: index, compactedZxid: zxid };
   const ops =
     history.entries.length > 0 ? [{ kind: 'truncateFrom', index: history.offset + 1 } as const] : [];

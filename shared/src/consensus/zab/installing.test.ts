@@ -118,3 +118,13 @@ test('a snapshot without its bytes says nothing', () => {
   expect(a.deliver('c', snap)).toEqual([]);
   expect(typesTo(a.fire('tick', 50), 'c')).toEqual(['ackEpoch']);
 });
+
+test('a follower ignores a snapshot that ends in a future epoch', () => {
+  const a = solo();
+  a.start('b', 'c');
+  accept(a, 'c', 3);
+  receive(a, { zxid: zxid(4, 1) });
+  expect(a.state.installing).toBeNull();
+  receive(a);
+  expect(a.state.installing).not.toBeNull();
+});

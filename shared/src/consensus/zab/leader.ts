@@ -1,4 +1,4 @@
-import { isLeap, majority, type NodeId, nextCounter, note, type Reign } from '../../core/index.js';
+import { admitJump, majority, type NodeId, nextCounter, note, type Reign } from '../../core/index.js';
 import { createRequests, lastIndex, promise } from '../log/index.js';
 import { startTicking } from './follower.js';
 import { compareHistories } from './history.js';
@@ -57,7 +57,7 @@ export function onFollowerInfo(
   acceptedEpoch: Reign,
 ): LookReason | null {
   const { epochs, voters } = step.state;
-  if (isLeap(acceptedEpoch, epochs.acceptedEpoch)) return null;
+  if (voters.includes(from) && !admitJump(step.state, acceptedEpoch, epochs.acceptedEpoch)) return null;
   if (role.epoch > 0 && acceptedEpoch > role.epoch) {
     // An observer finds the later leader by itself.
     if (!voters.includes(from)) return null;

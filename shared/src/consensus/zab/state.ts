@@ -1,6 +1,7 @@
 import {
   assert,
   type Index,
+  type JumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
@@ -130,34 +131,36 @@ export type Epochs = {
 };
 
 /** Plain data. */
-export type ZabState = Applying<SnapshotMeta> & {
-  readonly self: NodeId;
-  readonly voters: readonly NodeId[];
-  readonly options: ZabOptions;
-  readonly random: RandomState;
-  /** Voters that it has a link to. */
-  readonly linked: NodeId[];
-  epochs: Epochs;
-  readonly history: History;
-  /** Of elections; the highest heard of. */
-  round: number;
-  role: Role;
-  /** Who is established, as far as this server knows. */
-  leader: NodeId | null;
-  /** How often in a row it was elected in vain, and until when it does not stand again. */
-  inVain: { readonly times: number; readonly untilMs: number };
-  /** Followers to whom the host is sending a snapshot. */
-  readonly transfers: NodeId[];
-  readonly durability: Durability;
-  nextQuery: number;
-  /** Local reads that the store is being asked. */
-  readonly queries: PendingQuery[];
-};
+export type ZabState = JumpGuard &
+  Applying<SnapshotMeta> & {
+    readonly self: NodeId;
+    readonly voters: readonly NodeId[];
+    readonly options: ZabOptions;
+    readonly random: RandomState;
+    /** Voters that it has a link to. */
+    readonly linked: NodeId[];
+    epochs: Epochs;
+    readonly history: History;
+    /** Of elections; the highest heard of. */
+    round: number;
+    role: Role;
+    /** Who is established, as far as this server knows. */
+    leader: NodeId | null;
+    /** How often in a row it was elected in vain, and until when it does not stand again. */
+    inVain: { readonly times: number; readonly untilMs: number };
+    /** Followers to whom the host is sending a snapshot. */
+    readonly transfers: NodeId[];
+    readonly durability: Durability;
+    nextQuery: number;
+    /** Local reads that the store is being asked. */
+    readonly queries: PendingQuery[];
+  };
 
 export function createState({ self, voters, options, seed }: ProcessInit<ZabOptions>): ZabState {
   assert(voters.length > 0, 'a cluster has a voter');
   return {
     self,
+    rejectedJumps: 0,
     voters,
     options,
     random: seedRandom(seed, 'zab'),
