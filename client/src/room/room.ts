@@ -25,7 +25,7 @@ import { Presence } from './tabs/presence.js';
 import { RoomLinks } from './tabs/room-links.js';
 import type { TabRecord } from './tabs/roster.js';
 import { logUnproven } from './tabs/unproven.js';
-import type { Done } from './tools/done.js';
+import { type Done, logFailure } from './tools/done.js';
 import { TraceExchange } from './trace/trace-exchange.js';
 
 /** How often what this tab has heard is compared with a neighbour's, and links that nobody needs are let go. Real ms. */
@@ -148,7 +148,7 @@ export class Room {
     return new SystemPlane(
       mesh,
       {
-        onMessage: (from, message) => this.#receive(from, message),
+        onMessage: (from, message, isRelayed) => this.#receive(from, message, isRelayed),
         onLabFrame: (from, frame, isBulk) => this.#lab.receive(from, frame, isBulk),
         onTraceFrame: (from, frame) => this.#trace.receive(from, frame),
         onPeer: (peer, up, left) => this.#linkChanged(peer, up, left),
@@ -244,6 +244,8 @@ export class Room {
       save: (answers, done) => this.#saveSecrets({ answers }, done),
       question: () => this.document?.question ?? null,
       isPerson: (node) => this.#presence.roster.get(node)?.watching === false,
+      isRemoved: (node) => this.#isRemoved(node),
+      change: (change, done) => this.change(change, done),
       send: (to, answer, done) => this.#orders.answer(to, answer, done),
       onAnswered: (answered) => this.#presence.write({ answered }),
       onChange: () => this.#changed.emit(),
@@ -430,7 +432,7 @@ export class Room {
     this.#presence.write({});
   }
 
-  #receive(from: NodeId, message: SystemMessage): void {
+  #receive(from: NodeId, message: SystemMessage, isRelayed: boolean): void {
     if (this.#isRemoved(from)) return this.#tellRemoved(from, message);
     switch (message.type) {
       case 'hello':
@@ -456,7 +458,7 @@ export class Room {
         if (this.#isKnown(from)) this.#document.offer(from, message.document, false);
         break;
       case 'tab':
-        if (message.tab.id === from) this.#hearTabs([message.tab], from);
+        if (message.tab.id === from) this.#hearTabs([message.tab], from, isRelayed);
         break;
       case 'wantSummaries':
         return this.#trace.repeatSummary();
@@ -467,7 +469,7 @@ export class Room {
         this.#orders.receive(from, message);
         break;
       case 'reached':
-        this.#lab.reached(message.run, message.serial);
+        this.#lab.reached(from, message.run, message.serial);
         break;
       case 'flash':
         if (message.node === from) this.#flashed.emit(from, message.serial);
@@ -503,10 +505,10 @@ export class Room {
     return this.#plane.peers.has(node) || this.#presence.roster.get(node) !== undefined;
   }
 
-  #hearTabs(tabs: readonly TabRecord[], from: NodeId): void {
+  #hearTabs(tabs: readonly TabRecord[], from: NodeId, isRelayed = false): void {
     for (const tab of tabs) {
       if (tab.publicKey !== null && nodeIdOf(tab.publicKey) !== tab.id) continue;
-      if (!this.#presence.hearRecord(tab, from)) continue;
+      if (!this.#presence.hearRecord(tab, from, isRelayed)) continue;
       this.#learnKey(tab);
       this.#lab.peers.lookAtPeer(tab.id);
       this.#save();
@@ -539,6 +541,7 @@ export class Room {
     this.lies.follow(document);
     this.answers.sendPending();
     this.#lab.follow(version);
+    if (!document.ended) this.answers.correctResult();
     const isGone = this.#isRemoved(this.self);
     if (this.#isOver || !(isGone || document.ended)) return;
     this.#isOver = true;
@@ -575,7 +578,7 @@ export class Room {
     this.#lab.reportReached();
   }
 
-  #save(done: Done = reported): void {
+  #save(done = logFailure('The room could not be saved to disk')): void {
     const { version } = this.#document;
     if (version === null || this.#halted) return done(null);
     this.#options.save({ version, tabs: this.#presence.kept(), ...this.#secrets }, done);
@@ -586,7 +589,3 @@ export class Room {
     this.#save(done);
   }
 }
-
-const reported: Done = (error) => {
-  if (error !== null) console.error('The room could not be kept on disk:', error);
-};

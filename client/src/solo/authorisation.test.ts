@@ -1,7 +1,8 @@
 import { encodeEnvelope, encodeOpenSession, encodeOperation } from '@quorate/shared/store';
-import { encodeValue } from '@quorate/shared/wire';
+import { deflate, encodeValue, eventWords } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../api/types.js';
+import { encodeSystem, type SystemMessage } from '../room/news/messages.js';
 import { agreed, leaderOf, nth, without } from './testing/lesson.js';
 import { sendMessage } from './testing/send-message.js';
 import { virtualClass } from './virtual-class.js';
@@ -126,4 +127,49 @@ test('a Raft newcomer catches up from a snapshot after all of the initial voters
   const voters = without(tabs, ...tabs.slice(0, 3));
   agreed(lesson, voters);
   expect(nth(voters, 1).quorate.status().appliedIndex).toBeGreaterThan(12);
+});
+
+test.each(['raft', 'pbft'])('%s: a student cannot speak as the host', async (protocol) => {
+  const { lesson, outsider } = await classWithOutsider(protocol);
+  const forged = outsider.quorate.submit({ op: 'put', path: `/chat/${lesson.host.id}`, value: 'No exam' });
+  await expect(lesson.answer(forged)).rejects.toMatchObject({ code: 'bad-command' });
+});
+
+test.each(['anti-entropy', 'gossip'])(
+  'a student cannot forge the record of a linked tab through %s',
+  (way) => {
+    const lesson = virtualClass(3, 1);
+    const [host, ada, eve] = [lesson.host, lesson.tab(1), lesson.tab(2)];
+    lesson.advance(1_000);
+    const tab = {
+      ...{ id: ada.id, publicKey: null, name: 'Forged', browser: '', joinedMs: 0, stamp: 2 ** 47, links: [] },
+      ...{ watching: false, hidden: false, left: false, answered: 0, replayed: null, enlarged: null },
+      lab: 'crashed' as const,
+    };
+    const payload = deflate(encodeSystem({ type: 'tab', tab }), eventWords);
+    const relayed = { origin: ada.id, incarnation: 2 ** 47, sequence: 1, payload };
+    const message: SystemMessage =
+      way === 'gossip'
+        ? { type: 'overlay', message: { type: 'gossip', message: relayed, round: 1, isRepair: false } }
+        : { type: 'news', document: null, tabs: [tab], wantsBack: false };
+    eve.mesh.send(host.id, 'control', encodeSystem(message));
+    lesson.advance(100);
+    expect(host.quorate.room().tabs.find(({ id }) => id === ada.id)).toMatchObject({
+      name: ada.name,
+      lab: 'idle',
+    });
+  },
+);
+
+test('a tab without a server cannot pause a run by claiming that it has reached its milestone', async () => {
+  const { lesson, run, outsider } = await classWithOutsider('raft');
+  const { host } = lesson;
+  host.room.change({ kind: 'pause', run, paused: false, until: 'commit', committed: 1_000 }, (error) =>
+    expect(error).toBeNull(),
+  );
+  lesson.advance(500);
+  const serial = host.room.run?.until?.serial ?? 0;
+  outsider.mesh.send(host.id, 'control', encodeSystem({ type: 'reached', run, serial }));
+  lesson.advance(500);
+  expect(host.room.run).toMatchObject({ paused: false, until: { serial } });
 });

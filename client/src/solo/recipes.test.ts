@@ -114,9 +114,11 @@ describe.each(protocols)('under %s', (protocol) => {
     const lesson = await classOf(protocol, 5);
     const tabs = [lesson.tab(1), lesson.tab(2), lesson.tab(3)] as const;
     const [first, second, third] = tabs.map(({ quorate }) => new Queue(quorate, '/chalk'));
-    const names = (queue: Queue | undefined) => queue?.places.value?.map(({ name }) => name).join(' ');
-    for (const [name, queue] of Object.entries({ first, second, third })) {
-      const joined = queue?.join(name);
+    const labels = { [tabs[0].id]: 'first', [tabs[1].id]: 'second', [tabs[2].id]: 'third' };
+    const names = (queue: Queue | undefined) =>
+      queue?.places.value?.map(({ owner }) => labels[owner]).join(' ');
+    for (const [i, queue] of [first, second, third].entries()) {
+      const joined = queue?.join(lesson.tab(i + 1));
       await until(lesson, () => queue?.places.value != null);
       await joined;
     }
@@ -133,8 +135,11 @@ describe.each(protocols)('under %s', (protocol) => {
     const lesson = await classOf(protocol, 6);
     const [frozen, next] = [lesson.tab(2), lesson.tab(3)];
     const [old, heir] = [new Queue(frozen.quorate, '/chalk'), new Queue(next.quorate, '/chalk')];
-    for (const queue of [old, heir]) {
-      const joined = queue.join('x');
+    for (const [queue, tab] of [
+      [old, frozen],
+      [heir, next],
+    ] as const) {
+      const joined = queue.join(tab);
       await until(lesson, () => queue.places.value !== null);
       await joined;
     }
@@ -200,7 +205,7 @@ test('at a class’s pace, where an answer takes nearly as long as a tab may be 
   await lesson.answer(lesson.host.quorate.start({ protocol: 'multi-paxos', voters }));
   await lesson.answer(lesson.host.quorate.pace.set(1 / 20));
   const queues = lesson.tabs.map(({ quorate }) => new Queue(quorate, '/here'));
-  const joined = Promise.all(queues.map((queue, i) => queue.join(`tab ${i}`)));
+  const joined = Promise.all(queues.map((queue, i) => queue.join(lesson.tab(i))));
   const counts = (): string => queues.map(({ places }) => places.value?.length).join();
   const all = '6,6,6,6,6,6';
   await until(lesson, () => counts() === all);

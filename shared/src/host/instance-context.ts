@@ -55,6 +55,8 @@ export type InstanceContext = {
   readonly expiry: Pick<SilenceContext, 'isLeaderBelieved' | 'claim' | 'hear'> & {
     readonly claimsNeeded: number;
   };
+  /** Whether a node has been removed from the room. */
+  readonly isRemoved: (node: NodeId) => boolean;
   readonly indicate: (output: unknown) => void;
   /** The simulator's checkers look on here. */
   readonly onStep:

@@ -39,7 +39,7 @@ describe('what a Process has executed', () => {
 
   it('is told as a broadcast where people talk by it', () => {
     const lab = new Lab({ nodes: 1 }).start();
-    const operation = encodeSaid('n7', 'hello');
+    const operation = encodeSaid('client', 'hello');
     const envelope = encodeEnvelope({
       client: 'client',
       session: 1,
@@ -49,7 +49,9 @@ describe('what a Process has executed', () => {
     });
     lab.node(1).do([commit(1, openSession), commit(2, envelope)]);
     lab.run(20);
-    expect(lab.node(1).traced('delivery')).toMatchObject([{ origin: 'n7', sequence: 2, isRecovered: true }]);
+    expect(lab.node(1).traced('delivery')).toMatchObject([
+      { origin: 'client', sequence: 2, isRecovered: true },
+    ]);
   });
 });
 

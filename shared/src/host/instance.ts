@@ -106,6 +106,7 @@ export class Instance {
       self: context.self,
       clock: context.ownClock,
       expiring: () => this.#stores.committed.expiring(),
+      isRemoved: context.isRemoved,
       standing: () => this.#standing(),
     });
     const { self, run, voters, options, seed, recordInputs, decode } = context;
@@ -123,7 +124,12 @@ export class Instance {
 
   /** What was said to all, counted, as far as this node has applied the log. */
   tally(): Tally {
-    return this.#stores.committed.tally();
+    return this.#stores.committed.tally(this.#context.isRemoved);
+  }
+
+  /** Call this when a tab may have been removed, so that its sessions expire promptly. */
+  membershipChanged(): void {
+    this.#silence.watch();
   }
 
   timers(): { readonly [timer: string]: RunningTimer } {

@@ -418,6 +418,7 @@ export class Run {
         claim: (operation, done) => this.request('propose', operation, ({ ok }) => done(ok)),
         hear: (request, done) => this.hear(request, ({ ok }) => done(ok)),
       },
+      isRemoved: (node) => this.#authorisation.isRemoved(node),
       indicate: (output) => this.#indicate(name, output),
       onStep:
         context.onStep === null

@@ -220,7 +220,12 @@ describe('a session', () => {
     ann.run(watch('/a'));
     const { session } = ann;
     const [silent] = store.expiring();
-    expect(silent).toEqual({ session, lastUse: 3, sessionMs: storeLimits.sessionMs.byDefault });
+    expect(silent).toEqual({
+      session,
+      client: 'ann',
+      lastUse: 3,
+      sessionMs: storeLimits.sessionMs.byDefault,
+    });
     ann.run(put('/a'));
     expect(store.expiring()).toEqual([]);
     bob.do(encodeClaim({ session, lastUse: 4 }));

@@ -159,11 +159,11 @@ export class Belongings {
   }
 
   /** Sessions that expire when they are silent for too long. */
-  expiring(): readonly (ExpiryClaim & { readonly sessionMs: number })[] {
+  expiring(): readonly (ExpiryClaim & Owner)[] {
     if (this.#owned.size === 0) return [];
     return [...this.#owned]
       .filter(([, { ephemerals, watches }]) => ephemerals.size + watches.size > 0)
-      .map(([session, { lastUse, sessionMs }]) => ({ session, lastUse, sessionMs }));
+      .map(([session, { client, lastUse, sessionMs }]) => ({ session, client, lastUse, sessionMs }));
   }
 
   /** A server claims that a session's time is over. Answers whether it is: it has said nothing since, and enough have claimed the same. */

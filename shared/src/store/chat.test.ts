@@ -11,10 +11,10 @@ import { renewal } from './upkeep.js';
 /** A store with a session opened by entry 1, and what applying an operation as entry `index` says to all. */
 function talk() {
   const store = createStore();
-  store.apply(1, encodeOpenSession('client', 'nonce'));
+  store.apply(1, encodeOpenSession('n1', 'nonce'));
   return (index: number, sequence: number, operation: Uint8Array) => {
     const command = encodeEnvelope({
-      client: 'client',
+      client: 'n1',
       session: 1,
       sequence,
       firstUnanswered: sequence,
@@ -50,7 +50,7 @@ describe('what is said in the log', () => {
     others.forEach((command, i) => {
       expect(apply(i + 2, i + 1, encodeOperation(command))).toBeNull();
     });
-    expect(saidBy(9, encodeOpenSession('client', '/chat/n1'), new Uint8Array())).toBeNull();
+    expect(saidBy(9, encodeOpenSession('n1', '/chat/n1'), new Uint8Array())).toBeNull();
   });
 
   it('is nothing where the store can’t read an entry, or gives it the answer of another', () => {
@@ -61,12 +61,12 @@ describe('what is said in the log', () => {
     };
     const letters = new TextEncoder().encode('/chat/n1');
     const entry = (operation: Uint8Array) =>
-      encodeEnvelope({ client: 'client', session: 1, sequence: 1, firstUnanswered: 1, operation });
-    tell(encodeOpenSession('client', 'nonce'));
+      encodeEnvelope({ client: 'n1', session: 1, sequence: 1, firstUnanswered: 1, operation });
+    tell(encodeOpenSession('n1', 'nonce'));
     expect(tell(letters)).toBeNull();
     expect(tell(entry(encodeSaid('n1', 'hello')))).not.toBeNull();
     expect(tell(entry(letters))).toBeNull();
-    expect(tell(encodeOpenSession('client', '/chat/n1'))).toBeNull();
+    expect(tell(encodeOpenSession('n1', '/chat/n1'))).toBeNull();
   });
 
   it('is nothing where the answer is a refusal', () => {
@@ -80,24 +80,5 @@ describe('what is said in the log', () => {
 
   it('is nothing in a renewal, though its number reads /chat/: no tab ends a node by counting', () => {
     expect(talk()(2, 0x2f636861742f, renewal)).toBeNull();
-  });
-
-  it('stands under the name of who said it, and is counted by each one’s last words', () => {
-    const store = createStore();
-    store.apply(1, encodeOpenSession('client', 'nonce'));
-    const say = (from: string, word: string): void => {
-      const sequence = store.appliedIndex;
-      const operation = encodeSaid(from, word);
-      const envelope = { client: 'client', session: 1, sequence, firstUnanswered: sequence, operation };
-      store.apply(sequence + 1, encodeEnvelope(envelope));
-    };
-    say('n1', 'pizza');
-    say('n2', 'bulgogi');
-    say('n1', 'bulgogi');
-    say('n3', 'tea');
-    expect(store.tally()).toEqual([
-      ['bulgogi', 2],
-      ['tea', 1],
-    ]);
   });
 });

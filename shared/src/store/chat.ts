@@ -20,7 +20,7 @@ const needle = Uint8Array.from(before, (letter) => letter.charCodeAt(0));
 /** Words, and how many have said each. */
 export type Tally = readonly (readonly [word: string, count: number])[];
 
-/** What somebody said in the order of the log. `from` is who they say they are. */
+/** What somebody said in the order of the log. `from` is the authenticated client: the store lets no other write to its path. */
 export type Said = { readonly from: NodeId; readonly payload: Uint8Array };
 
 /** The command by which `from` says something to all. Throws `CommandError` when it is too long. */

@@ -1,4 +1,4 @@
-import { equalBytes, type Index } from '../core/index.js';
+import { equalBytes, type Index, type NodeId } from '../core/index.js';
 import { encodeCanonical } from '../wire/index.js';
 import { Belongings, type By, placeOf } from './belongings.js';
 import {
@@ -13,6 +13,7 @@ import {
   type Look,
   sequenceDigits,
 } from './command.js';
+import { queueOf, writeRefusal } from './reserved-paths.js';
 import { pathAt, refusal, Tree } from './tree.js';
 
 type Change = Exclude<Command, Look | { op: 'watch' }>;
@@ -32,6 +33,8 @@ export class Contents {
   carryOut(command: Command, by: By): Uint8Array {
     if (isLook(command)) return this.look(command);
     if (command.op === 'watch') return this.#watch(command, by);
+    const refused = writeRefusal(command, by.client, this.#ownerOf(command.path));
+    if (refused !== null) throw new CommandError(refused);
     return encodeResult(this.#change(command, by));
   }
 
@@ -47,6 +50,19 @@ export class Contents {
   release(session: number, index: Index): void {
     for (const path of this.belongings.release(session))
       this.#changing(path, index, () => this.tree.delete(path));
+  }
+
+  #ownerOf(path: string): NodeId | null {
+    const { owner } = this.tree.get(path);
+    return owner === undefined ? null : this.belongings.owner(owner).client;
+  }
+
+  /** A client that joins a reserved queue again, for example after a reload, gives up its earlier place. */
+  #leaveQueue(path: string, { client, index }: By): void {
+    const queue = queueOf(path);
+    if (queue === undefined) return;
+    for (const name of this.tree.childNames(queue))
+      if (this.#ownerOf(`${queue}/${name}`) === client) this.#delete(`${queue}/${name}`, index);
   }
 
   #found(path: string): Omit<Extract<CommandResult, { op: 'get' }>, 'ok' | 'op' | 'path'> {
@@ -89,6 +105,7 @@ export class Contents {
     const current = this.tree.get(path);
     if (current.version > 0) return refusal(op, path, 'exists', current);
     if (ephemeral && !this.belongings.own(path, by, sessionMs)) return refusal(op, path, 'full', current);
+    this.#leaveQueue(path, by);
     const owner = ephemeral ? session : undefined;
     const version = this.#changing(path, index, () => this.tree.put(path, value, owner));
     if (version !== null) return { ok: true, op, path, version, index };

@@ -33,6 +33,7 @@ export {
   type LogCommand,
   readAnswer,
 } from './envelope.js';
+export { queueEntryPrefix, queuePaths } from './reserved-paths.js';
 export { SnapshotError } from './snapshot.js';
 export { createStore, type Store } from './store.js';
 export { encodeOperation, isTypedPath, parseCommand } from './submitted.js';

@@ -4,7 +4,7 @@ import { assert, type Index, type NodeId } from '../core/index.js';
 import { WireError } from '../wire/index.js';
 import { Belongings, type By, type SessionNews } from './belongings.js';
 import { chatPath, type Tally, tallyOf } from './chat.js';
-import { CommandError, decodeOperation, encodeRefusal, isLook } from './command.js';
+import { CommandError, decodeOperation, encodeRefusal, isLook, type Owner } from './command.js';
 import { Contents } from './contents.js';
 import {
   type Answer,
@@ -35,9 +35,9 @@ export interface Store {
    */
   query(operation: Uint8Array): Uint8Array;
   /** Sessions that end when they are silent for too long, each with the entry of its last command. */
-  expiring(): readonly (ExpiryClaim & { readonly sessionMs: number })[];
-  /** The last word that each has said to all, counted. */
-  tally(): Tally;
+  expiring(): readonly (ExpiryClaim & Owner)[];
+  /** Counts the last word that each client has said to all, leaving out the clients for which `isExcluded` returns true. */
+  tally(isExcluded?: (client: NodeId) => boolean): Tally;
   /** 32 hexadecimal digits over all that was applied and answered; equal histories, equal digests. */
   digest(): string;
   snapshot(): Uint8Array;
@@ -93,9 +93,10 @@ class TreeStore implements Store {
     return this.#contents.belongings.expiring();
   }
 
-  tally(): Tally {
+  tally(isExcluded: (client: NodeId) => boolean = () => false): Tally {
     const { tree } = this.#contents;
-    return tallyOf((tree.list(chatPath) ?? []).map((path) => tree.get(path).value));
+    const speakers = tree.childNames(chatPath).filter((client) => !isExcluded(client));
+    return tallyOf(speakers.map((client) => tree.get(`${chatPath}/${client}`).value));
   }
 
   digest(): string {

@@ -43,6 +43,11 @@ export class Tree {
     return this.#find(path)?.entry ?? nothing;
   }
 
+  /** Returns the last segments of the paths right below `path`, sorted, however many there are. */
+  childNames(path: string): string[] {
+    return [...(this.#find(path)?.children.keys() ?? [])].sort();
+  }
+
   /** The paths right below `path`, sorted; null when they are more than one answer holds. */
   list(path: string): string[] | null {
     const prefix = path === '/' ? '/' : `${path}/`;

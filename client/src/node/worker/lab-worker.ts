@@ -1,4 +1,4 @@
-import { assert, type NodeId } from '@quorate/shared/core';
+import { assert, type NodeId, serverInstance } from '@quorate/shared/core';
 import type { LiarSpec } from '@quorate/shared/faults';
 import {
   type CreateRun,
@@ -247,7 +247,8 @@ export class LabWorker {
         return;
       case 'membership':
         this.#membership = message;
-        return;
+        host.run(message.run)?.instance(serverInstance)?.membershipChanged();
+        return trace.refreshSummary();
       case 'pauseAt': {
         const { run, until } = message;
         return host.pauseAt(run, until, () => post({ type: 'reached', run }));

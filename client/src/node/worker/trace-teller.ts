@@ -54,6 +54,11 @@ export class TraceTeller {
     else this.#flushLater();
   }
 
+  /** Sends the summary again if it has changed without an event, as the tally does when a tab is removed. */
+  refreshSummary(): void {
+    this.#telling.ask();
+  }
+
   /** Whether somebody reads this node's trace as it comes. */
   read(isRead: boolean): void {
     this.#isRead = isRead;
@@ -100,9 +105,9 @@ export class TraceTeller {
 }
 
 /** A headline is news if one of these is another. Heartbeats change a state's counts all the time. */
-function partsOf({ run, observation, applied, decided }: State): readonly unknown[] {
+function partsOf({ run, observation, applied, decided, tally }: State): readonly unknown[] {
   const { role, reign, leader, lastIndex, commitIndex, appliedIndex, voters, incoming, learners } =
     observation;
   const standing = [role, reign, leader, lastIndex, commitIndex, appliedIndex, voters, incoming, learners];
-  return [run, applied, decided, ...standing];
+  return [run, applied, decided, tally, ...standing];
 }

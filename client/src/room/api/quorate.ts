@@ -157,6 +157,7 @@ export class Quorate implements QuorateApi {
     // The new lab starts from its disk: the old one's role and state say nothing of it.
     room.onChange(() => {
       if (room.lab?.alive === false) observed.forgetOwn();
+      observed.forget(room.document?.removed ?? []);
     });
   }
 

@@ -26,7 +26,13 @@ import {
 } from './document.js';
 import { leftAfter, refuseSecond, refuseStrangers, splitAfter, stoppedAfter } from './group-changes.js';
 import { AskedSchema, OutcomeSchema, questionPhases, takesAnswers } from './question.js';
-import { askedAfter, nextPhaseAfter, questionAfter, withdrawnAfter } from './question-changes.js';
+import {
+  askedAfter,
+  nextPhaseAfter,
+  questionAfter,
+  recountedAfter,
+  withdrawnAfter,
+} from './question-changes.js';
 import { RunIdSchema } from './run-id.js';
 import { coHostsMax, type RoomVersion } from './signed.js';
 import { HiddenWordSchema, hiddenWordsMax, WordsSchema } from './words.js';
@@ -95,6 +101,12 @@ export const ChangeSchema = v.variant('kind', [
     question: CounterSchema,
     phase: v.picklist(questionPhases),
     outcome: v.nullable(OutcomeSchema),
+  }),
+  /** Corrects the counts of a revealed result. */
+  v.object({
+    kind: v.literal('recount'),
+    question: CounterSchema,
+    ...v.omit(OutcomeSchema, ['right']).entries,
   }),
   v.object({ kind: v.literal('withdraw'), question: CounterSchema }),
   v.object({ kind: v.literal('permit'), students: v.picklist(studentRights) }),
@@ -184,6 +196,8 @@ function fieldsAfter(version: RoomVersion, change: Change, signer: NodeId): Part
       return askedAfter(document, change.question, signer);
     case 'askOn':
       return nextPhaseAfter(document, change.question, change.phase, change.outcome);
+    case 'recount':
+      return recountedAfter(document, change.question, change);
     case 'withdraw':
       return withdrawnAfter(document, change.question);
     case 'permit':

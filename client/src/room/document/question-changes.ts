@@ -40,6 +40,16 @@ export function nextPhaseAfter(
   };
 }
 
+/** Returns the question with corrected counts in its revealed result. */
+export function recountedAfter(
+  document: RoomDocument,
+  serial: number,
+  { first, last }: Omit<Outcome, 'right'>,
+): Pick<Fields, 'question'> {
+  const question = standing(document, serial);
+  return { question: { ...question, outcome: question.outcome && { ...question.outcome, first, last } } };
+}
+
 /** The room without its question. What stood still for it goes on standing still. */
 export function withdrawnAfter(document: RoomDocument, serial: number): Partial<Fields> {
   standing(document, serial);

@@ -23,6 +23,7 @@ const notStudents: readonly ChangeKind[] = [
   ...hostsAlone,
   'ask',
   'askOn',
+  'recount',
   'withdraw',
   'permit',
   'words',

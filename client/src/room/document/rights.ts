@@ -29,6 +29,7 @@ const whose: { readonly [Kind in ChangeKind]: 'host' | 'co-host' | 'lab' | 'owne
   introductions: 'lab',
   ask: 'co-host',
   askOn: 'co-host',
+  recount: 'co-host',
   withdraw: 'co-host',
   permit: 'co-host',
   words: 'co-host',

@@ -82,11 +82,11 @@ export class LabPlane {
   }
 
   /** Some node has come to what the run was to go on to: all stand still, and the host, or else a co-host, says so for good. */
-  reached(id: RunId, serial: number): void {
+  reached(by: NodeId, id: RunId, serial: number): void {
     const { self, document, links } = this.#context;
     const { version } = document;
     const run = runOn(this.#document, id);
-    if (version === null || run?.until?.serial !== serial) return;
+    if (version === null || run?.until?.serial !== serial || !hasServer(run, by)) return;
     if (runOf(version.document, self)?.id === id) this.lab?.pace(run.pace, true);
     const signers = [version.document.host, ...version.charter.coHosts];
     if (signers.find((node) => links.isHere(node)) !== self) return;
@@ -102,7 +102,7 @@ export class LabPlane {
     const { run, serial } = this.#pausedAt;
     if (runOn(this.#document, run)?.until?.serial !== serial) return;
     this.#context.plane.spread({ type: 'reached', run, serial });
-    this.reached(run, serial);
+    this.reached(this.#context.self, run, serial);
   }
 
   #onReached(run: RunId): void {

@@ -21,7 +21,7 @@ export type NewsSpreadContext = OverlayRoom & {
   readonly tellAll: (payload: Uint8Array<ArrayBuffer>) => boolean;
   /** Something that a neighbour has sent, or passed on, is dropped. */
   readonly onBad: (from: NodeId, error: unknown) => void;
-  readonly onNews: (origin: NodeId, news: News) => void;
+  readonly onNews: (origin: NodeId, news: News, isRelayed: boolean) => void;
 };
 
 /**
@@ -41,7 +41,7 @@ export class NewsSpread {
       ...context,
       onDelivery: ({ origin, payload }) => {
         const news = this.#opened.get(payload);
-        if (news !== undefined) context.onNews(origin, news);
+        if (news !== undefined) context.onNews(origin, news, true);
       },
     });
   }
@@ -72,7 +72,7 @@ export class NewsSpread {
   /** Takes news that came straight from its origin, which is linked to all tabs. */
   receiveTold(from: NodeId, payload: Uint8Array): void {
     try {
-      this.#context.onNews(from, this.#read(from, payload));
+      this.#context.onNews(from, this.#read(from, payload), false);
     } catch (error) {
       this.#context.onBad(from, error);
     }

@@ -20,8 +20,8 @@ const planeOfTrace = 0;
 const planeOfLab = 1;
 
 export type SystemListener = {
-  /** `from`: who says it, however many links it has come over. */
-  onMessage(from: NodeId, message: SystemMessage): void;
+  /** `from`: who says it, however many links it has come over. If it `isRelayed` by gossip, no link has authenticated `from`. */
+  onMessage(from: NodeId, message: SystemMessage, isRelayed: boolean): void;
   onLabFrame(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean): void;
   onTraceFrame(from: NodeId, frame: Uint8Array<ArrayBuffer>): void;
   onPeer(peer: NodeId, up: boolean, left: boolean): void;
@@ -65,7 +65,7 @@ export class SystemPlane {
       send: (to, message) => this.send(to, { type: 'overlay', message }),
       tellAll: (payload) => this.#tellAll(payload),
       onBad: (from, error) => this.refuse(from, refusalOf(error)),
-      onNews: (origin, news) => listener.onMessage(origin, news),
+      onNews: (origin, news, isRelayed) => listener.onMessage(origin, news, isRelayed),
     });
     mesh.on({
       onUp: (peer) => {
@@ -113,6 +113,9 @@ export class SystemPlane {
   /** To every other tab of the room, over as many links as it takes. */
   spread(message: News): void {
     this.#news.spread(message);
+    // Linked tabs accept this tab's record only over the link, not from gossip.
+    if (message.type === 'tab' && this.#options.isPartial())
+      for (const peer of this.peers) this.send(peer, message);
   }
 
   #tellAll(payload: Uint8Array<ArrayBuffer>): boolean {
@@ -149,7 +152,8 @@ export class SystemPlane {
   }
 
   #dispatch(peer: NodeId, message: SystemMessage): void {
-    if (message.type !== 'overlay' && message.type !== 'told') return this.#listener.onMessage(peer, message);
+    if (message.type !== 'overlay' && message.type !== 'told')
+      return this.#listener.onMessage(peer, message, false);
     if (this.#options.isRemoved(peer)) return;
     if (message.type === 'told') this.#news.receiveTold(peer, message.payload);
     else this.#news.receive(peer, message.message);

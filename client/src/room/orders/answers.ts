@@ -1,9 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { QuestionInfo } from '../../api/types.js';
+import type { Change } from '../document/changes.js';
 import { type Answer, type Question, takesAnswers } from '../document/question.js';
 import { type TabRecord, tabsMax } from '../tabs/roster.js';
-import type { Done } from '../tools/done.js';
+import { type Done, logFailure } from '../tools/done.js';
 import { type KeptAnswers, noAnswers } from './kept-answers.js';
 
 export type AnswersContext = {
@@ -13,6 +14,8 @@ export type AnswersContext = {
   readonly question: () => Question | null;
   /** Whether a tab is known, and does more than watch. */
   readonly isPerson: (node: NodeId) => boolean;
+  readonly isRemoved: (node: NodeId) => boolean;
+  readonly change: (change: Change, done: Done) => void;
   /** To the tab that has asked, and to that one alone. */
   readonly send: (to: NodeId, answer: Answer, done: Done) => void;
   /** Everybody may know that this tab has answered, not what. */
@@ -49,8 +52,23 @@ export class Answers {
   counts(): { readonly first: number[] | null; readonly last: number[] } | null {
     const question = this.#context.question();
     if (question?.by !== this.#context.self) return null;
-    const { of, first } = this.#known() ?? noAnswers;
-    return { first, last: question.choices.map((_, i) => of.filter(({ choice }) => choice === i).length) };
+    const { of, beforeDiscussion } = this.#known() ?? noAnswers;
+    const count = (answers: KeptAnswers['of']): number[] => {
+      const valid = answers.filter(({ node }) => !this.#context.isRemoved(node));
+      return question.choices.map((_, i) => valid.filter(({ choice }) => choice === i).length);
+    };
+    return { first: beforeDiscussion && count(beforeDiscussion), last: count(of) };
+  }
+
+  /** Corrects a revealed result after a tab was removed or readmitted, if this tab has asked the question. */
+  correctResult(): void {
+    const question = this.#context.question();
+    const counts = this.#known() && this.counts();
+    if (!question?.outcome || counts === null) return;
+    const { first, last } = question.outcome;
+    if (first?.join() === counts.first?.join() && last.join() === counts.last.join()) return;
+    const recount = { kind: 'recount', question: question.serial, ...counts } as const;
+    this.#context.change(recount, logFailure('The poll result could not be corrected'));
   }
 
   /**
@@ -122,8 +140,8 @@ export class Answers {
 
   /** The first answers are in: what people choose from now on they choose after they have talked. */
   keepFirst(done: Done): void {
-    const counts = this.counts();
-    this.#save({ ...(this.#known() ?? this.#none()), first: counts?.last ?? null }, done);
+    const kept = this.#known() ?? this.#none();
+    this.#save({ ...kept, beforeDiscussion: kept.of }, done);
   }
 
   /** The question as this tab sees it, among these people. */
@@ -169,9 +187,7 @@ export class Answers {
   }
 }
 
-const reportSaveError: Done = (error) => {
-  if (error !== null) console.error('An answer could not be saved to disk:', error);
-};
+const reportSaveError = logFailure('An answer could not be saved to disk');
 
 function closedError(): QuorateError {
   return new QuorateError('no-question', 'The question closed before your answer was confirmed.');

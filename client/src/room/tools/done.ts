@@ -12,3 +12,10 @@ export function orRefusal<Made>(make: () => Made): Made | QuorateError {
     throw error;
   }
 }
+
+/** Returns a callback for work that nobody waits for. It logs a failure with this description. */
+export function logFailure(description: string): Done {
+  return (error) => {
+    if (error !== null) console.error(`${description}:`, error);
+  };
+}

@@ -26,6 +26,11 @@ export class ObservedRuns {
     for (const event of events) this.#runs.get(event.run)?.takeEvent(event);
   }
 
+  /** Discards everything that these nodes have reported, in every run. */
+  forget(nodes: readonly NodeId[]): void {
+    for (const observed of this.#runs.values()) for (const node of nodes) observed.forget(node);
+  }
+
   /** This tab's node lost its memory: what it was says nothing of the one that takes its place. */
   forgetOwn(): void {
     for (const observed of this.#runs.values()) observed.forgetOwn();

@@ -32,7 +32,7 @@ export class Observed {
   #own: NodeSummary | null = null;
   /** The newest of this node's lives; what is told of an earlier one comes late. */
   #life = 0;
-  #leader: Observation | null = null;
+  #lastLeader: { readonly node: NodeId; readonly observation: Observation } | null = null;
   readonly #newest = new Map<string, NodeSummary>();
 
   /** `isUp`: whether a node runs, as far as the room knows. */
@@ -57,7 +57,17 @@ export class Observed {
     }
     this.#newest.set(node, told);
     if (leads(node, observation) && observation.reign >= (this.#leader?.reign ?? 0))
-      this.#leader = observation;
+      this.#lastLeader = { node, observation };
+  }
+
+  /** Discards everything that a node has reported. */
+  forget(node: NodeId): void {
+    this.#newest.delete(node);
+    if (this.#lastLeader?.node === node) this.#lastLeader = null;
+  }
+
+  get #leader(): Observation | null {
+    return this.#lastLeader?.observation ?? null;
   }
 
   /** This node's own server, as it last told; it may follow a leader that is gone until it misses it. */

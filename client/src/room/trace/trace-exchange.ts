@@ -162,6 +162,7 @@ export class TraceExchange {
 
   /** Looks whose trace this page lacks: to be called when it shows others, when links are others, and now and then. */
   follow(): void {
+    for (const node of this.#context.version()?.document.removed ?? []) this.faultCounts.forget(node);
     this.#follower.follow();
     this.#reader.readOn();
     this.#tellLab();

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import type { CommandResult, QuorateApi, WatchEvent } from '../../api/types.js';
 import { Queue } from './queue.js';
 
+const ada = { id: 'n1', name: 'Ada' };
+
 /** A store that answers when it is told to, as in slow motion. */
 function slowStore() {
   const waiting: (() => void)[] = [];
@@ -43,7 +45,7 @@ function slowStore() {
 test('pressed twice while the first command is under way, it joins once', async () => {
   const { quorate, paths, settle } = slowStore();
   const queue = new Queue(quorate, '/q');
-  const joins = [queue.join('ada'), queue.join('ada')];
+  const joins = [queue.join(ada), queue.join(ada)];
   await settle();
   await Promise.all(joins);
   expect(paths).toHaveLength(1);
@@ -53,7 +55,7 @@ test('pressed twice while the first command is under way, it joins once', async 
 test('keeps one watch, however many have joined', async () => {
   const { quorate, asked, settle } = slowStore();
   const queue = new Queue(quorate, '/q');
-  const joined = queue.join('ada');
+  const joined = queue.join(ada);
   await settle();
   await joined;
   for (let others = 0; others < 3; others += 1) {
@@ -69,7 +71,7 @@ test('keeps one watch, however many have joined', async () => {
 test('who only follows hears of each that joins, and has no place', async () => {
   const { quorate, settle } = slowStore();
   const [screen, queue] = [new Queue(quorate, '/q'), new Queue(quorate, '/q')];
-  const [followed, joined] = [screen.follow(), queue.join('ada')];
+  const [followed, joined] = [screen.follow(), queue.join(ada)];
   await settle();
   await Promise.all([followed, joined]);
   expect(screen.places.value).toHaveLength(1);

@@ -1,8 +1,9 @@
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import type { QuorateApi, WatchEvent } from '../../api/types.js';
+import { queueEntryPrefix } from '@quorate/shared/store';
+import type { QuorateApi, TabInfo, WatchEvent } from '../../api/types.js';
 
-/** Somebody's place in a queue. `number` rises with each that joins, also when all before have gone. */
-export type Place = { readonly path: string; readonly number: number; readonly name: string };
+/** Somebody's place in a queue. `number` rises with each that joins, also when all before have gone. `owner` is the node id that the store has recorded. */
+export type Place = { readonly path: string; readonly number: number; readonly owner: string };
 
 /** A place that is gone, and the run that it was in. */
 export type LostPlace = { readonly number: number; readonly run: string | null };
@@ -27,7 +28,8 @@ export class Queue {
   readonly #lost: Signal<LostPlace | null> = signal(null);
   readonly #quorate: Pick<QuorateApi, 'submit' | 'watch' | 'status'>;
   readonly #parent: string;
-  readonly #names = new Map<string, string>();
+  /** The owner of each entry, by path. */
+  readonly #owners = new Map<string, string>();
   /** In which it has joined. */
   #run: string | null = null;
   #isJoining = false;
@@ -45,17 +47,21 @@ export class Queue {
   }
 
   /** Once at a time: in slow motion it takes a while. */
-  async join(name: string): Promise<void> {
+  async join(self: Pick<TabInfo, 'id' | 'name'>): Promise<void> {
     if (this.#isJoining || this.#own.value !== null) return;
     this.#isJoining = true;
     this.#run = this.#quorate.status().run;
     try {
-      const given = { value: name, sequential: true, ephemeral: true, sessionMs: this.#sessionMs() };
-      const joined = await this.#quorate.submit({ op: 'create', path: `${this.#parent}/n-`, ...given });
+      const given = { value: self.name, sequential: true, ephemeral: true, sessionMs: this.#sessionMs() };
+      const joined = await this.#quorate.submit({
+        op: 'create',
+        path: queueEntryPrefix(this.#parent),
+        ...given,
+      });
       if (!joined.ok) return;
-      this.#names.set(joined.path, name);
+      this.#owners.set(joined.path, self.id);
       this.#lost.value = null;
-      this.#own.value = { path: joined.path, number: numberOf(joined.path), name };
+      this.#own.value = { path: joined.path, number: numberOf(joined.path), owner: self.id };
     } finally {
       this.#isJoining = false;
     }
@@ -99,14 +105,14 @@ export class Queue {
     const found = await this.#quorate.watch(this.#parent, told, { of: 'children', ...session });
     if (!found.ok || !('paths' in found)) return;
     const { paths } = found;
-    for (const path of paths) if (!this.#names.has(path)) this.#names.set(path, await this.#nameAt(path));
+    for (const path of paths) if (!this.#owners.has(path)) this.#owners.set(path, await this.#ownerOf(path));
     // Another one has been told more meanwhile.
     if (watch !== this.#watch) return;
-    for (const path of this.#names.keys()) if (!paths.includes(path)) this.#names.delete(path);
+    for (const path of this.#owners.keys()) if (!paths.includes(path)) this.#owners.delete(path);
     this.#places.value = paths.map((path) => ({
       path,
       number: numberOf(path),
-      name: this.#names.get(path) ?? '',
+      owner: this.#owners.get(path) ?? '',
     }));
     const own = this.#own.value;
     // What was read before it joined says nothing of its place.
@@ -118,9 +124,9 @@ export class Queue {
     return Math.max(sessionMsMin, Math.round(awayMs * this.#quorate.status().pace));
   }
 
-  async #nameAt(path: string): Promise<string> {
+  async #ownerOf(path: string): Promise<string> {
     const found = await this.#quorate.submit({ op: 'get', path });
-    return found.ok && found.op === 'get' && typeof found.value === 'string' ? found.value : '';
+    return found.ok && found.op === 'get' ? (found.owner?.client ?? '') : '';
   }
 
   #forget(): void {
@@ -130,7 +136,7 @@ export class Queue {
     if (own !== null) this.#lost.value = { number: own.number, run: this.#run };
     this.#own.value = null;
     this.#places.value = null;
-    this.#names.clear();
+    this.#owners.clear();
   }
 }
 

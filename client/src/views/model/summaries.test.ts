@@ -43,6 +43,7 @@ test('words are counted by whoever has decided most', () => {
   const old = summary({ commitIndex: 3 }, [['tea', 1]]);
   const newest = summary({ commitIndex: 7 }, [['bulgogi', 2]]);
   expect(tallyIn({ a: old, b: newest })).toEqual({ teller: 'b', tally: [['bulgogi', 2]] });
+  expect(tallyIn({ a: old, b: newest, c: newest }, (node) => node !== 'b')?.teller).toBe('c');
   expect(tallyIn({ a: old })).toEqual({ teller: 'a', tally: [['tea', 1]] });
   expect(tallyIn({})).toBeNull();
 });

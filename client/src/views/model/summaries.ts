@@ -5,11 +5,15 @@ import { hasWord } from '../../story/index.js';
 /** What each node last told everybody of itself. */
 type Summaries = { readonly [node: string]: NodeSummary };
 
-/** Words that were said to all, and how many have said each last, as `teller` tells it: whoever of these has decided most. */
+/** Words that were said to all, and how many have said each last, as `teller` tells it: whoever of these has decided most. On a tie a running node wins, because a stopped one may still count a removed tab. */
 export function tallyIn(
   nodes: Summaries,
+  isRunning: (node: string) => boolean = () => true,
 ): { readonly teller: string; readonly tally: NodeSummary['tally'] } | null {
-  const [teller] = newestFirst(nodes);
+  const ranked = newestFirst(nodes);
+  const committed = (node = ''): number | undefined => nodes[node]?.observation.commitIndex;
+  const teller =
+    ranked.find((node) => committed(node) === committed(ranked[0]) && isRunning(node)) ?? ranked[0];
   return teller === undefined ? null : { teller, tally: nodes[teller]?.tally ?? [] };
 }
 

@@ -164,10 +164,14 @@ function choiceText(screen: Screen, own: string, choice: Choice): string {
 export function DecidedSoFar() {
   const screen = useScreen();
   const { say } = runStrings.value;
-  const { nodes } = screen.app.status.value;
+  const { nodes, voters } = screen.app.status.value;
   // Whoever is cut off hears of the other side's words only when they meet again.
   const own = ownIsland(screen)?.nodes ?? Object.keys(nodes);
-  const told = tallyIn(Object.fromEntries(Object.entries(nodes).filter(([id]) => own.includes(id))));
+  // Any tab can be an observer and report any tally, so only voters count.
+  const reports = Object.entries(nodes).filter(([id]) => own.includes(id) && voters.includes(id));
+  const isRunning = (node: string): boolean =>
+    screen.tabs.some(({ id, presence, lab }) => id === node && presence === 'here' && lab !== 'crashed');
+  const told = tallyIn(Object.fromEntries(reports), isRunning);
   const tally = told?.tally ?? [];
   return (
     <section class="panel so-far" aria-label={say.lastWords}>

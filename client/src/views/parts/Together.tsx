@@ -1,7 +1,8 @@
 import { computed } from '@preact/signals';
+import { queuePaths } from '@quorate/shared/store';
 import { useEffect } from 'preact/hooks';
 import { runStrings } from '../../strings/index.js';
-import { Queue } from '../model/queue.js';
+import { type Place, Queue } from '../model/queue.js';
 import { type Screen, useScreen } from '../screen.js';
 import { Button } from './Button.js';
 
@@ -14,7 +15,10 @@ function queuesOf(screen: Screen): Queues {
   const known = queues.get(screen);
   if (known !== undefined) return known;
   const { quorate, status } = screen.app;
-  const made = { attendance: new Queue(quorate, '/here'), chalk: new Queue(quorate, '/chalk') };
+  const made = {
+    attendance: new Queue(quorate, queuePaths.attendance),
+    chalk: new Queue(quorate, queuePaths.chalk),
+  };
   queues.set(screen, made);
   computed(() => status.value.pace).subscribe(() => {
     for (const queue of Object.values(made)) screen.actInBackground(() => queue.changePace());
@@ -54,9 +58,16 @@ function useFollowed(queue: Queue): void {
   }, [screen, queue, follows, isHeard]);
 }
 
+/** Leaves out removed tabs at once: their entries stay in the store until the cluster has expired their sessions. */
+function placesOf(screen: Screen, queue: Queue): readonly Place[] | null {
+  const removed = screen.app.room.value?.removed ?? [];
+  return queue.places.value?.filter(({ owner }) => !removed.some(({ id }) => id === owner)) ?? null;
+}
+
 function Attendance({ queue }: { readonly queue: Queue }) {
+  const screen = useScreen();
   const text = runStrings.value.together;
-  const places = queue.places.value;
+  const places = placesOf(screen, queue);
   return (
     <div>
       <Join queue={queue} join={text.here} leave={text.notHere} />
@@ -64,8 +75,8 @@ function Attendance({ queue }: { readonly queue: Queue }) {
         <>
           <p>{text.present(places.length)}</p>
           <ul class="names">
-            {places.map(({ path, name }) => (
-              <li key={path}>{name}</li>
+            {places.map(({ path, owner }) => (
+              <li key={path}>{screen.nameOf(owner)}</li>
             ))}
           </ul>
         </>
@@ -77,7 +88,7 @@ function Attendance({ queue }: { readonly queue: Queue }) {
 function Chalk({ queue }: { readonly queue: Queue }) {
   const screen = useScreen();
   const text = runStrings.value.together;
-  const places = queue.places.value;
+  const places = placesOf(screen, queue);
   const own = queue.own.value;
   const lost = queue.lost.value;
   const hasIt = own !== null && places?.[0]?.path === own.path;
@@ -94,9 +105,9 @@ function Chalk({ queue }: { readonly queue: Queue }) {
       )}
       {places !== null && (
         <ol class="queue">
-          {places.map(({ path, name, number }, i) => (
+          {places.map(({ path, owner, number }, i) => (
             <li key={path} class={i === 0 ? 'first' : ''}>
-              <span class="clip">{name}</span>
+              <span class="clip">{screen.nameOf(owner)}</span>
               <small>{i === 0 ? text.holds(number) : text.waits(number)}</small>
             </li>
           ))}
@@ -110,7 +121,8 @@ function Join(props: { readonly queue: Queue; readonly join: string; readonly le
   const screen = useScreen();
   const { queue } = props;
   const own = queue.own.value;
-  const act = (): Promise<void> => (own === null ? queue.join(screen.self?.name ?? '') : queue.leave());
+  const act = (): Promise<void> =>
+    own === null ? queue.join(screen.self ?? { id: '', name: '' }) : queue.leave();
   return (
     <Button off={screen.sendOff()} onClick={() => screen.act(act)}>
       {own === null ? props.join : props.leave}

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { encodeOperation } from '../../store/index.js';
+import { encodeEnvelope, encodeOperation } from '../../store/index.js';
 import { parseOptions } from './options.js';
 import { pbftReplica } from './replica.js';
 import { TestGroup } from './testing/index.js';
@@ -13,6 +13,19 @@ describe('reads of the stores (5.1.3)', () => {
     group.order(2, 'r0');
     group.say('client', read, ...group.ids);
     expect(readers(group)).toEqual(group.ids);
+  });
+
+  it('are not answered in the session of another client', () => {
+    const group = new TestGroup(4, { readOnlyOptimisation: true });
+    const envelope = {
+      client: 'other',
+      session: 1,
+      sequence: 1,
+      firstUnanswered: 1,
+      operation: read.operation,
+    };
+    group.say('client', { ...read, operation: encodeEnvelope(envelope) }, ...group.ids);
+    expect(readers(group)).toEqual([]);
   });
 
   it('are not answered by a restarted replica whose store stands behind what it may have executed', () => {

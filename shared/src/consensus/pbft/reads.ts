@@ -1,4 +1,5 @@
 import { type NodeId, note } from '../../core/index.js';
+import { isOwnCommand } from '../../store/index.js';
 import { type ReadMessage, readsPerClientMax } from './messages.js';
 import { type Step, sendToClient } from './step.js';
 
@@ -11,6 +12,7 @@ const readsMax = 1_024;
  */
 export function onRead(step: Step, client: NodeId, { number, operation }: ReadMessage): void {
   const { state } = step;
+  if (!isOwnCommand(client, operation, false)) return;
   // A store that has gone back, by a restart or a view change, would deny a write that it has answered: ordering the read still works.
   const isBehind = state.installing !== null || state.handed < state.readsFrom;
   if (!state.options.readOnlyOptimisation || isBehind) return;

@@ -6,7 +6,7 @@ import { encodeEnvelope, encodeOpenSession, encodeOperation, encodeSaid } from '
 
 const random = seedRandom(1, 'hostile entries');
 const operations = [
-  encodeSaid('n1', 'hello'),
+  encodeSaid('client', 'hello'),
   encodeOperation({ op: 'put', path: '/a/b', value: [1, { x: null }] }),
   encodeOperation({ op: 'cas', path: '/chat', from: null, to: { from: 'n1', said: 1 } }),
   encodeOperation({ op: 'list', path: '/chat' }),

@@ -1,5 +1,5 @@
 import type { NodeId, Place, RequestId, Standing } from '../../core/index.js';
-import { encodeClaim, type Store } from '../../store/index.js';
+import { encodeClaim, type Store, storeLimits } from '../../store/index.js';
 import type { Cancel, LabClock } from '../lab/lab-clock.js';
 
 /** How often a server looks whether sessions have said anything: so many times in the shortest that one may be silent. */
@@ -24,6 +24,7 @@ export type SilenceContext = {
   readonly self: NodeId;
   readonly clock: LabClock;
   readonly expiring: Store['expiring'];
+  readonly isRemoved: (client: NodeId) => boolean;
   readonly standing: () => Standing;
   /** Where servers may lie each of them measures, and several have to claim the same. */
   readonly isLeaderBelieved: boolean;
@@ -52,8 +53,8 @@ export class Silence {
 
   /** Schedules the next check, or brings it forward if a session now has a shorter timeout. Call it whenever the store changes. */
   watch(): void {
-    const { clock, expiring } = this.#context;
-    const afterMs = Math.min(...expiring().map(({ sessionMs }) => sessionMs)) / looksPerSession;
+    const { clock } = this.#context;
+    const afterMs = Math.min(...this.#sessions().map(({ sessionMs }) => sessionMs)) / looksPerSession;
     const dueMs = clock.nowMs() + afterMs;
     if (dueMs >= this.#dueMs) return;
     this.#cancel?.();
@@ -85,6 +86,13 @@ export class Silence {
     this.#cancel?.();
   }
 
+  /** Returns the sessions that can expire. Those of a removed tab get the shortest timeout, whichever one it asked for. */
+  #sessions(): ReturnType<Store['expiring']> {
+    const { expiring, isRemoved } = this.#context;
+    const sessionMs = storeLimits.sessionMs.min;
+    return expiring().map((session) => (isRemoved(session.client) ? { ...session, sessionMs } : session));
+  }
+
   #lookAgain(): void {
     this.#cancel = null;
     this.#dueMs = Number.POSITIVE_INFINITY;
@@ -93,7 +101,7 @@ export class Silence {
   }
 
   #look(): void {
-    const { self, clock, expiring, standing, isLeaderBelieved } = this.#context;
+    const { self, clock, standing, isLeaderBelieved } = this.#context;
     const { reign, leader } = standing();
     if (reign !== this.#reign || (isLeaderBelieved && leader !== self)) this.forget();
     this.#reign = reign;
@@ -101,7 +109,7 @@ export class Silence {
     const now = clock.nowMs();
     const before = this.#silent;
     this.#silent = new Map();
-    for (const { session, lastUse, sessionMs } of expiring()) {
+    for (const { session, lastUse, sessionMs } of this.#sessions()) {
       const known = before.get(session);
       const silent =
         known?.lastUse === lastUse ? known : { lastUse, sinceMs: now, isClaimed: false, request: null };
