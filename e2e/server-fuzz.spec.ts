@@ -10,10 +10,10 @@ const seed = Number(process.env['QUORATE_FUZZ_SEED'] ?? 1);
 const durationMs = 1000 * Number(process.env['QUORATE_FUZZ_SECONDS'] ?? 60);
 const residentBytesMax = 512 * 1024 * 1024;
 
-const test = base.extend<{ isSecure: boolean; target: Target; fuzzer: Fuzzer }>({
-  isSecure: [false, { option: true }],
-  target: async ({ isSecure }, use) => {
-    const target = await Target.start({ isSecure });
+const test = base.extend<{ serverArgs: string; target: Target; fuzzer: Fuzzer }>({
+  serverArgs: ['', { option: true }],
+  target: async ({ serverArgs }, use) => {
+    const target = await Target.start(serverArgs.split(' ').filter(Boolean));
     await use(target);
     const { isRunning } = target;
     await target.stop();
@@ -52,12 +52,13 @@ async function metric(request: APIRequestContext, { url }: Target, name: string)
   return Number(new RegExp(`^${name} (.+)$`, 'm').exec(text)?.[1]);
 }
 
-for (const [scheme, rounds, tag] of [
-  ['HTTP', 20, ''],
-  ['HTTPS', 100, ' @full'],
+// With --origin, engine.io takes an asynchronous path through its CORS middleware.
+for (const [serverArgs, rounds, tag] of [
+  ['--origin http://localhost', 20, ''],
+  ['--https --origin http://localhost', 100, ' @full'],
 ] as const) {
-  test.describe(scheme, () => {
-    test.use({ isSecure: scheme === 'HTTPS' });
+  test.describe(`with ${serverArgs}`, () => {
+    test.use({ serverArgs });
 
     test(`the server survives ${rounds} rounds of fuzzing${tag}`, async ({ target, fuzzer, request }) => {
       // On a slow machine, more attacks time out, and it takes more rounds to see every kind of response.

@@ -135,3 +135,16 @@ it('releases the socket of an upgrade to an unknown path, even if the client kee
     expect(errors).not.toEqual([]);
   });
 });
+
+it('survives a reset between a response and a pipelined upgrade', async () => {
+  // With allowed origins, engine.io handles the upgrade asynchronously. An uncaught error fails the test run.
+  const server = await startServer({ origins: ['https://school.example'] });
+  const socket = connect(server.port, '127.0.0.1');
+  const request = 'GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n';
+  socket.write(request);
+  await once(socket, 'data');
+  const headers = 'Host: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket';
+  socket.write(`${request}GET /socket.io/?EIO=4&transport=websocket HTTP/1.1\r\n${headers}\r\n\r\n`);
+  socket.resetAndDestroy();
+  expect(await metric(server, 'quorate_connections')).toBe(0);
+});

@@ -169,7 +169,8 @@ export const httpAttacks: Readonly<Record<string, Attack>> = {
     await exchange({ ...context, route: { ...route, isSecure } }, mutateBytes(random, bytes(), bytes()));
   },
   'aborted requests': async ({ random, route }) => {
-    const request = oddRequest(random, nextChance(random, 0.5) ? upgradeHeaders : []);
+    const earlier = pick(random, ['', requestText('GET', pick(random, pages), ['Host: localhost'])]);
+    const request = earlier + oddRequest(random, nextChance(random, 0.5) ? upgradeHeaders : []);
     const connection = new Connection(route);
     await connection.write(
       nextChance(random, 0.7) ? request : request.slice(0, nextInt(random, 1, request.length)),

@@ -27,7 +27,7 @@ export class Target {
     readonly stunPort: number,
   ) {}
 
-  static async start({ isSecure }: { readonly isSecure: boolean }): Promise<Target> {
+  static async start(serverArgs: readonly string[]): Promise<Target> {
     const home = await mkdtemp(path.join(tmpdir(), 'quorate-fuzz-'));
     const staticDir = path.join(home, 'static');
     await cp(path.join(root, 'client/dist'), staticDir, {
@@ -45,11 +45,11 @@ export class Target {
       ...['--host', '127.0.0.1', '--port', '0', '--stun', `${stunPort}`, '--static', staticDir],
       // Each attack claims its own address, so that the limits per address do not shield the handlers.
       ...['--trust-proxy', 'loopback'],
-      ...(isSecure ? ['--https'] : []),
+      ...serverArgs,
     ];
     const env = { ...process.env, HOME: home, USERPROFILE: home };
     const child = spawn(process.execPath, args, { env, stdio: ['ignore', 'pipe', 'pipe'] });
-    const target = new Target(child, home, isSecure, stunPort);
+    const target = new Target(child, home, serverArgs.includes('--https'), stunPort);
     createInterface(child.stderr).on('line', (line) => {
       if (!line.startsWith('{"level":40,') && target.errors.length < 100)
         target.errors.push(line.slice(0, 1000));

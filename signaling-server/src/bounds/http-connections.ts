@@ -21,9 +21,11 @@ export function limitHttpConnections(http: Server, socketPath: string, limits: L
     if (count > pipelinedRequestsMax) socket.destroy();
   });
 
-  // engine.io only half-closes an upgrade to another path, and Node's timeouts no longer apply to that socket.
   http.on('upgrade', ({ url = '' }, socket) => {
+    // Node has removed its error listener, and ws may not add one until later. A pipelined response can fail meanwhile.
+    socket.on('error', () => socket.destroy());
     if (url.startsWith(`${socketPath}/`)) return;
+    // engine.io would only half-close an upgrade to another path, and Node's timeouts no longer apply to the socket.
     socket.end('HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n', () => socket.destroy());
   });
 }
