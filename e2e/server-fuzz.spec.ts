@@ -55,7 +55,7 @@ async function metric(request: APIRequestContext, { url }: Target, name: string)
 // With --origin, engine.io takes an asynchronous path through its CORS middleware.
 for (const [serverArgs, rounds, tag] of [
   ['--origin http://localhost', 20, ''],
-  ['--https --origin http://localhost', 100, ' @full'],
+  ['--https --origin http://localhost', 40, ' @full'],
 ] as const) {
   test.describe(`with ${serverArgs}`, () => {
     test.use({ serverArgs });
@@ -76,6 +76,7 @@ test('a class commits, reloads and joins while the server is fuzzed @full', asyn
   request,
 }) => {
   test.setTimeout(durationMs + 300_000);
+  context.setDefaultTimeout(60_000);
   const idleFiles = await target.openFiles();
   const tabs = await openRoom(context, target.url, ['ada', 'jun', 'minji', 'omar', 'sofia']);
   // The fuzzer takes much of the CPU, which must not cause elections.

@@ -42,7 +42,7 @@ export class Target {
     const args = [
       `--max-old-space-size=${heapMegabytes}`,
       path.join(root, 'signaling-server/dist/src/main.js'),
-      ...['--host', '127.0.0.1', '--port', '0', '--stun', `${stunPort}`, '--static', staticDir],
+      ...['--host', '0.0.0.0', '--port', '0', '--stun', `${stunPort}`, '--static', staticDir],
       // Each attack claims its own address, so that the limits per address do not shield the handlers.
       ...['--trust-proxy', 'loopback'],
       ...serverArgs,
