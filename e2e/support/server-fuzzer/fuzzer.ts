@@ -5,14 +5,17 @@ import { httpAttacks } from './http-attacks.js';
 import { socketAttacks } from './socket-attacks.js';
 import { stunAttack } from './stun-attack.js';
 import type { Target } from './target.js';
+import { fetchText } from './transports.js';
 
 const attacks = Object.entries({ ...httpAttacks, ...socketAttacks, STUN: stunAttack });
 
 /** Number of attacks that run at the same time. */
-const concurrency = 16;
+const concurrency = 8;
 
 /** Many inputs rightly get no response, so each attack drops its connections after this long. */
 const attackTimeoutMs = 1000;
+
+const healthTimeoutMs = 60_000;
 
 /**
  * Attacks a server over HTTP, WebSocket, long polling and STUN. Each round runs every kind of attack once. The seed and
@@ -66,5 +69,8 @@ export class Fuzzer {
       clearTimeout(timer);
       controller.abort();
     }
+    // Waiting for the server to catch up keeps a slow machine from turning the run into a plain overload test.
+    const health = await fetchText({ ...route, signal: AbortSignal.timeout(healthTimeoutMs) }, '/healthz');
+    if (health === undefined) count('failed health checks');
   }
 }

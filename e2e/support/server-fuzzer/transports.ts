@@ -138,7 +138,7 @@ export class WebSocketSession implements Session {
 }
 
 /** Makes one well-formed request. Resolves to the body of a 200 response, and otherwise to undefined. */
-function fetchText(route: Route, path: string, body?: string): Promise<string | undefined> {
+export function fetchText(route: Route, path: string, body?: string): Promise<string | undefined> {
   const { port, localAddress, forwardedFor, signal } = route;
   const method = body === undefined ? 'GET' : 'POST';
   const headers = { 'x-forwarded-for': forwardedFor };
