@@ -6,7 +6,10 @@ export function banner(localUrl: string, lanUrls: readonly string[], isSelfSigne
   const lines = ['', `  Quorate is running.`, '', `  On this machine:  ${localUrl}`];
   for (const url of lanUrls) lines.push(`  In this network:  ${url}`);
   if (first === undefined)
-    lines.push('  In this network:  not reachable (no network, or --host keeps it here)');
+    lines.push(
+      '  In this network:  not reachable (no network, or --host keeps it here)',
+      '  An IPv6-only network needs --host ::',
+    );
   else lines.push('', renderUnicodeCompact(first, { border: 2 }).replaceAll(/^/gm, '  '));
   if (first?.startsWith('http:'))
     lines.push(

@@ -19,9 +19,11 @@ export function refuseOrigin(
 ): Reason | undefined {
   if (origin === undefined) return undefined;
   const parsed = parseOrigin(origin);
-  const isOwn = parsed !== undefined && new URL(parsed).host === host?.toLowerCase();
+  // Parsing drops a default port, which some proxies add. The scheme is the origin's, because a proxy may terminate TLS.
+  const isOwn = parsed !== undefined && parseOrigin(`${new URL(parsed).protocol}//${host ?? ''}`) === parsed;
   if (isOwn || (parsed !== undefined && allowed.includes(parsed))) return undefined;
-  const message = 'This origin may not connect. Start the server with --origin to allow it.';
+  const message =
+    'This origin may not connect. Start the server with --origin to allow it. A reverse proxy must pass the Host header on.';
   return { code: 'foreign-origin', message, origin: parsed };
 }
 

@@ -24,7 +24,8 @@ const securityHeaders = {
   'Content-Security-Policy': [
     "default-src 'self'",
     // A page keeps its worker's scripts in memory, for when its server has gone.
-    "script-src 'self' blob:",
+    // The hash allows the inline script in client/index.html.
+    "script-src 'self' blob: 'sha256-j96WIUHI6fGaP+NuB8v9dxvQv7pdVQ75eji4/e1k3IE='",
     "worker-src 'self' blob:",
     "connect-src 'self'",
     "img-src 'self' data: blob:",
@@ -66,7 +67,20 @@ async function serveClient(
 function sendUnknown({ url = '/' }: IncomingMessage, response: ServerResponse): void {
   const [path = ''] = url.split('?', 1);
   if (extname(path) !== '') sendText(response, 404, 'Not found.');
-  else response.writeHead(302, { Location: `/${url.slice(path.length)}` }).end();
+  else redirect(response, `./${'../'.repeat(path.slice(1).split('/').length - 1)}${url.slice(path.length)}`);
+}
+
+/** Redirects `/check` to `/check/`, because a page's relative URLs need the slash. Returns whether it did. */
+function addTrailingSlash({ url = '/' }: IncomingMessage, response: ServerResponse): boolean {
+  const [path = ''] = url.split('?', 1);
+  if (path.endsWith('/') || extname(path) !== '') return false;
+  redirect(response, `./${path.slice(path.lastIndexOf('/') + 1)}/${url.slice(path.length)}`);
+  return true;
+}
+
+/** `location` must be relative, because a reverse proxy may have removed a prefix from the path. */
+function redirect(response: ServerResponse, location: string): void {
+  response.writeHead(302, { Location: location }).end();
 }
 
 /** Answers everything that is not socket.io: health, metrics, configuration, and the built client. */
@@ -106,7 +120,7 @@ export function createHttpHandler({
         response.setHeader('Access-Control-Allow-Origin', refusal === undefined ? origin : '*');
       if (refusal === undefined) sendJson(response, config);
       else sendText(response, 403, refusal);
-    } else {
+    } else if (!addTrailingSlash(request, response)) {
       await serveClient(staticDir, request, response);
     }
   };

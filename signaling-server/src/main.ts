@@ -59,7 +59,11 @@ async function main(): Promise<void> {
       staticDir: options.static,
       limits: { membersMax: options.members },
       logger,
+      onAddressChange: () => printBanner(),
     });
+    const printBanner = (): void => {
+      process.stdout.write(banner(server.url, server.lanAddresses(), options.https));
+    };
     const close = () => {
       server.close().then(
         () => process.exit(0),
@@ -76,7 +80,7 @@ async function main(): Promise<void> {
       setTimeout(close, options.drain * 1000);
     };
     process.on('SIGINT', stop).on('SIGTERM', stop);
-    process.stdout.write(banner(server.url, server.lanAddresses(), options.https));
+    printBanner();
   } catch (error) {
     process.stderr.write(`${explain(error, options)}\n`);
     process.exitCode = 1;

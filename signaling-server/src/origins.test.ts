@@ -1,7 +1,13 @@
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
+import { refuseOrigin } from './gate.js';
 import { connected, createSocket, startServer } from './testing/tabs.js';
 
 const polling = '/socket.io/?EIO=4&transport=polling';
+/** Any folder with an index.html serves as a client here. */
+const clientDir = fileURLToPath(new URL('../../client/check', import.meta.url));
 const allowOrigin = 'access-control-allow-origin';
 
 it.each(['http://192.168.1.20:3000', 'http://localhost:1', 'http://[fd00::1]', 'http://adas-mac.local'])(
@@ -27,4 +33,32 @@ it.each(['/config.json', polling])('shares %s with an origin that --origin names
 it('allows its pages to connect only to their own origin', async () => {
   const { headers } = await fetch((await startServer()).url);
   expect(headers.get('content-security-policy')?.split('; ')).toContain("connect-src 'self'");
+});
+
+it('allows the inline script of the client’s page by its hash', async () => {
+  const html = readFileSync(new URL('../../client/index.html', import.meta.url), 'utf8');
+  const [, script = ''] = /<script>(.*?)<\/script>/s.exec(html) ?? [];
+  const { headers } = await fetch((await startServer()).url);
+  expect(headers.get('content-security-policy')).toContain(
+    `'sha256-${createHash('sha256').update(script).digest('base64')}'`,
+  );
+});
+
+it('accepts its own origin when a proxy adds the default port to Host', () => {
+  expect(refuseOrigin('https://school.example', 'School.example:443', [])).toBeUndefined();
+  expect(refuseOrigin('https://school.example', 'school.example:8443', [])).toMatchObject({
+    code: 'foreign-origin',
+  });
+});
+
+it.each([
+  ['check?host=1', 'check/?host=1'],
+  ['alone', 'alone/'],
+  ['some/page/?room=a', '?room=a'],
+])('keeps a proxy’s path prefix when it redirects /%s', async (path, expected) => {
+  const { headers } = await fetch(`${(await startServer({ staticDir: clientDir })).url}/${path}`, {
+    redirect: 'manual',
+  });
+  const base = 'https://school.example/quorate/';
+  expect(new URL(headers.get('location') ?? '', base + path).href).toBe(base + expected);
 });

@@ -1,11 +1,9 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import type { NetworkInterfaceInfo } from 'node:os';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
-import { lanAddresses } from './addresses.js';
 import {
   connected,
   createSocket,
@@ -80,32 +78,6 @@ it('config.json has the addresses for the QR code, and no ICE server: anybody ca
     relay: true,
     lanAddresses: [],
   });
-});
-
-it('LAN addresses are listed likeliest first, without loopback, link-local and IPv6', () => {
-  const entry = (
-    address: string,
-    family: 'IPv4' | 'IPv6' = 'IPv4',
-    internal = false,
-  ): NetworkInterfaceInfo[] => {
-    const common = { address, netmask: '', mac: '', internal, cidr: null };
-    return [family === 'IPv4' ? { ...common, family } : { ...common, family, scopeid: 0 }];
-  };
-  const interfaces = {
-    lo: entry('127.0.0.1', 'IPv4', true),
-    docker0: entry('172.17.0.1'),
-    public: entry('203.0.113.9'),
-    self: entry('169.254.7.7'),
-    six: entry('fd00::1', 'IPv6'),
-    wlan0: entry('192.168.1.20'),
-  };
-  const expected = ['192.168.1.20', '203.0.113.9', '172.17.0.1'].map((address) => `http://${address}:3000`);
-  const place = { scheme: 'http', host: '0.0.0.0', port: 3000, names: [] } as const;
-  expect(lanAddresses(place, interfaces)).toEqual(expected);
-  expect(lanAddresses({ ...place, host: '10.1.2.3' }, interfaces)).toEqual(['http://10.1.2.3:3000']);
-  expect(lanAddresses({ ...place, host: '127.0.0.1' }, interfaces)).toEqual([]);
-  const certified = { ...place, scheme: 'https', port: 443, names: ['localhost', 'school.example'] } as const;
-  expect(lanAddresses(certified, interfaces)).toEqual(['https://school.example']);
 });
 
 it('the built client is served: pages are revalidated, hashed assets are kept and come compressed, unknown paths lead to the page', async () => {

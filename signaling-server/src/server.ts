@@ -3,7 +3,7 @@ import { createServer as createHttpsServer } from 'node:https';
 import type { AddressInfo, Socket as NetSocket } from 'node:net';
 import type { IceServer } from '@quorate/shared/wire';
 import { type Logger, pino } from 'pino';
-import { lanAddresses, localAddress, type Place, reachableHost } from './addresses.js';
+import { LanAddresses, localAddress, type Place, reachableHost } from './addresses.js';
 import { Backlog } from './bounds/backlog.js';
 import { throttledErrorLog } from './bounds/error-log.js';
 import { limitHttpConnections } from './bounds/http-connections.js';
@@ -23,6 +23,7 @@ import { createIo, type IoServer } from './io.js';
 import { defaultLimits, type Limits } from './limits.js';
 import { Lobby } from './lobby.js';
 import { metricsOf } from './metrics.js';
+import { type Network, readNetwork } from './network.js';
 import { Post } from './post.js';
 import { trustProxies } from './proxy.js';
 import { Rooms } from './rooms/rooms.js';
@@ -50,6 +51,10 @@ export type SignalingServerOptions = {
   /** The built client. */
   readonly staticDir?: string;
   readonly limits?: Partial<Limits>;
+  /** Called when the best of `lanAddresses()` has changed, as after a change of Wi-Fi. */
+  readonly onAddressChange?: () => void;
+  /** Replaces the system's network configuration in tests. */
+  readonly readNetwork?: () => Promise<Network>;
   /** Default: silent. */
   readonly logger?: Logger;
 };
@@ -140,8 +145,12 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   const stun = await listenForStun(options, host, log);
   const names = certificate ? namesOf(certificate) : [];
   const place = (): Place => ({ scheme: certificate ? 'https' : 'http', host, port, names });
+  const addresses = new LanAddresses(place, options.readNetwork ?? readNetwork, log, () => {
+    ice.refreshAll();
+    options.onAddressChange?.();
+  });
   const stunUrlFor = (pageHost: string | undefined): string | null => {
-    const stunHost = reachableHost(pageHost, lanAddresses(place()));
+    const stunHost = reachableHost(pageHost, addresses.list());
     return stun === null || stunHost === null ? null : `stun:${stunHost}:${stun.port}`;
   };
   const ice = new Ice(iceServers, stunUrlFor, options.turn, limits.turnCredentialsLifeMs);
@@ -153,8 +162,7 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   const answer = createHttpHandler({
     staticDir,
     relay,
-    // Behind a proxy, this machine's own addresses are of no use to a phone.
-    lanAddresses: (request) => (callerOf(request).isProxied ? [] : lanAddresses(place())),
+    lanAddresses: (request) => (callerOf(request).isProxied ? [] : addresses.visibleTo(request)),
     refusePage: (request) => refuseOrigin(request.headers.origin, callerOf(request).host, origins)?.message,
     readiness: () => (isStopping ? 'stopping' : campus.isCutOff ? 'no Redis' : 'ready'),
     metrics: () => metricsOf({ io, rooms, campus, lobby, post, backlog, refusals }),
@@ -169,6 +177,7 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
     rooms.clear();
     campus.close();
     stun?.close();
+    addresses.stop();
   });
   const closeAndThrow = async (error: unknown): Promise<never> => {
     await close();
@@ -185,6 +194,7 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   io.on('connection', (socket) => ice.keepFresh(desk.accept(socket, callerOf(socket.request))));
 
   await campus.catchUp();
+  await addresses.start();
   port = await listen(http, port, host).catch(closeAndThrow);
   http.on('error', throttledErrorLog(log, 'could not accept a connection'));
   log.info({ port }, 'listening');
@@ -194,7 +204,7 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   return {
     port,
     url: localAddress(place()),
-    lanAddresses: () => lanAddresses(place()),
+    lanAddresses: () => addresses.list(),
     drain: () => {
       isStopping = true;
     },

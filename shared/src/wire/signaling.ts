@@ -247,7 +247,8 @@ export const ServerConfigSchema = v.object({
   /** Its `signalingVersion`. */
   version: v.number(),
   relay: hasRelay,
-  lanAddresses: v.array(v.string()),
+  /** URLs of the server for other machines, best first. Sent only to a browser on the server's machine. */
+  lanAddresses: v.array(v.pipe(v.string(), v.url())),
 });
 
 export type IceServer = v.InferOutput<typeof IceServerSchema>;

@@ -4,6 +4,8 @@ import { mintCredentials, type Turn } from './turn.js';
 
 /** What members are told to make their links with. Nobody else is told: TURN costs its owner traffic. */
 export class Ice {
+  readonly #visitors = new Set<Visitor>();
+
   constructor(
     private readonly given: readonly IceServer[],
     /** This server's own STUN address, for a page that came from this host (a Host header). */
@@ -28,12 +30,21 @@ export class Ice {
    * wrong and a hidden tab's timers are slowed.
    */
   keepFresh(visitor: Visitor): void {
-    if (!this.turn) return;
-    const { socket } = visitor;
-    const timer = setInterval(() => {
-      const { place } = visitor;
-      if (place) socket.emit('iceServers', this.serversFor(visitor, place.room.code, place.nodeId));
-    }, this.credentialsLifeMs / 3);
-    socket.once('disconnect', () => clearInterval(timer));
+    this.#visitors.add(visitor);
+    const timer = this.turn && setInterval(() => this.#refresh(visitor), this.credentialsLifeMs / 3);
+    visitor.socket.once('disconnect', () => {
+      this.#visitors.delete(visitor);
+      clearInterval(timer);
+    });
+  }
+
+  /** Sends every member its ICE servers again. Call it when the STUN address has changed. */
+  refreshAll(): void {
+    for (const visitor of this.#visitors) this.#refresh(visitor);
+  }
+
+  #refresh(visitor: Visitor): void {
+    const { socket, place } = visitor;
+    if (place) socket.emit('iceServers', this.serversFor(visitor, place.room.code, place.nodeId));
   }
 }

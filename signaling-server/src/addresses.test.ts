@@ -1,0 +1,123 @@
+import { get } from 'node:http';
+import type { NetworkInterfaceInfo } from 'node:os';
+import { json } from 'node:stream/consumers';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { isLocalRequest, lanAddresses, type Place } from './addresses.js';
+import { type Interfaces, type Network, NetworkMonitor, sourceAddressFor } from './network.js';
+import { eventually, openRoom, startServer } from './testing/tabs.js';
+
+const place: Place = { scheme: 'http', host: '0.0.0.0', port: 3000, names: [] };
+const noMac = '00:00:00:00:00:00';
+
+function nic(address: string, mac = 'a4:83:e7:01:02:03', internal = false): NetworkInterfaceInfo[] {
+  const common = { address, netmask: '255.255.255.0', mac, internal, cidr: null };
+  return [address.includes(':') ? { ...common, family: 'IPv6', scopeid: 0 } : { ...common, family: 'IPv4' }];
+}
+
+describe('lanAddresses', () => {
+  const wifi = '203.0.113.9';
+
+  it.each<[string, Interfaces, string[]]>([
+    ['an adapter with an unknown name', { lab0: nic('10.5.0.2'), wlan0: nic(wifi) }, [wifi]],
+    ['a second physical adapter', { eth0: nic('192.168.7.2'), wlan0: nic(wifi) }, [wifi]],
+    [
+      'a cable, although the default route is on a Hyper-V switch',
+      { Ethernet: nic('10.5.0.2'), 'vEthernet (External)': nic(wifi) },
+      [wifi],
+    ],
+    ['LXD, without a default route', { lxdbr0: nic('10.5.0.2'), wlan0: nic(wifi) }, []],
+    ['VirtualBox', { 'VirtualBox Host-Only Network': nic('192.168.56.2'), 'Wi-Fi': nic(wifi) }, []],
+    [
+      'VirtualBox under a generic name',
+      { 'Ethernet 2': nic('192.168.56.2', '0a:00:27:00:00:0c'), 'Wi-Fi': nic(wifi) },
+      [],
+    ],
+    ['VMware', { 'VMware Network Adapter VMnet8': nic('192.168.80.2'), 'Wi-Fi': nic(wifi) }, []],
+    ['a macOS bridge', { bridge100: nic('192.168.64.1'), en0: nic(wifi) }, []],
+    ['a VPN with the default route', { utun4: nic('10.8.0.2'), en0: nic(wifi) }, ['10.8.0.2']],
+    ['a VPN with an unknown name', { NordLynx: nic('10.8.0.2', noMac), 'Wi-Fi': nic(wifi) }, ['10.8.0.2']],
+    ['Cisco’s VPN', { 'Ethernet 3': nic('10.8.0.2', '00:05:9a:3c:7a:00'), 'Wi-Fi': nic(wifi) }, ['10.8.0.2']],
+  ])('prefers the Wi-Fi to %s, and lists both', (_, interfaces, routed) => {
+    expect(lanAddresses(place, interfaces, routed)).toEqual([`http://${wifi}:3000`, expect.any(String)]);
+  });
+
+  it('prefers the machine’s own hotspot to a container bridge', () => {
+    expect(lanAddresses(place, { docker0: nic('172.17.0.1'), wlan0: nic('10.42.0.1') })[0]).toBe(
+      'http://10.42.0.1:3000',
+    );
+  });
+
+  it('omits unreachable addresses, and lists IPv6 only if the server listens on it', () => {
+    const interfaces = {
+      lo: nic('127.0.0.1', noMac, true),
+      en1: nic('169.254.7.7'),
+      en0: [...nic('192.0.0.2'), ...nic('fe80::1'), ...nic('2001:db8::7')],
+    };
+    const routed = ['192.0.0.2', '2001:db8::7'];
+    expect(lanAddresses(place, interfaces, routed)).toEqual([]);
+    expect(lanAddresses({ ...place, host: '::' }, interfaces, routed)).toEqual(['http://[2001:db8::7]:3000']);
+  });
+
+  it('uses the address of --host, or the names in the certificate', () => {
+    const interfaces = { wlan0: nic(wifi) };
+    expect(lanAddresses({ ...place, host: '10.1.2.3' }, interfaces)).toEqual(['http://10.1.2.3:3000']);
+    expect(lanAddresses({ ...place, host: '127.0.0.1' }, interfaces)).toEqual([]);
+    const certified: Place = { ...place, scheme: 'https', port: 443, names: ['localhost', 'school.example'] };
+    expect(lanAddresses(certified, interfaces)).toEqual(['https://school.example']);
+  });
+});
+
+it('asks the routing table for a source address', async () => {
+  expect(await sourceAddressFor('127.0.0.1')).toBe('127.0.0.1');
+});
+
+it('does not treat a port that is forwarded into a container as local', () => {
+  expect(isLocalRequest('172.17.0.1', 'localhost:3000')).toBe(false);
+  expect(isLocalRequest('::ffff:127.0.0.1', 'localhost:3000')).toBe(true);
+});
+
+it('keeps the last snapshot while the interfaces cannot be listed, and reports that once', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const network: Network = { interfaces: { wlan0: nic('10.20.0.7') }, routed: [] };
+  const read = vi
+    .fn<() => Promise<Network>>()
+    .mockResolvedValueOnce(network)
+    .mockRejectedValue(new Error('EACCES'));
+  const [onChange, onError] = [vi.fn(), vi.fn()];
+  const monitor = new NetworkMonitor({ read, onChange, onError });
+  await monitor.start();
+  await vi.advanceTimersByTimeAsync(5_000);
+  monitor.stop();
+  expect([monitor.current, onChange.mock.calls.length, onError.mock.calls.length]).toEqual([network, 0, 1]);
+});
+
+describe('a running server', () => {
+  const networkAt = (address: string): Network => ({
+    interfaces: { wlan0: nic(address) },
+    routed: [address],
+  });
+  const configAt = (url: string, headers = {}) =>
+    new Promise((resolve, reject) =>
+      get(`${url}/config.json`, { headers }, (response) => resolve(json(response))).on('error', reject),
+    );
+
+  it('updates config.json, the terminal and its members’ STUN address after a change of Wi-Fi', async () => {
+    let network = networkAt('10.20.0.7');
+    const onAddressChange = vi.fn();
+    const server = await startServer({ host: '0.0.0.0', readNetwork: async () => network, onAddressChange });
+    const onIceServers = vi.fn();
+    (await openRoom(server, 'ann')).tabs[0]?.socket.on('iceServers', onIceServers);
+    network = networkAt('172.20.10.2');
+    await eventually(() =>
+      expect(onIceServers).toHaveBeenCalledWith([{ urls: expect.stringContaining('stun:172.20.10.2:') }]),
+    );
+    expect(onAddressChange).toHaveBeenCalledOnce();
+    expect(await configAt(server.url)).toMatchObject({ lanAddresses: [`http://172.20.10.2:${server.port}`] });
+  });
+
+  it('does not reveal its addresses to a page that has a name of its own', async () => {
+    const server = await startServer({ host: '0.0.0.0', readNetwork: async () => networkAt('10.20.0.7') });
+    expect(await configAt(server.url, { host: 'classroom.test:4813' })).toMatchObject({ lanAddresses: [] });
+  });
+});

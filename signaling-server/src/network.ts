@@ -1,0 +1,85 @@
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
+import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os';
+import { isDeepStrictEqual } from 'node:util';
+
+export type Interfaces = Readonly<Record<string, NetworkInterfaceInfo[] | undefined>>;
+
+/** A snapshot of this machine's network configuration. */
+export type Network = {
+  readonly interfaces: Interfaces;
+  /** Source addresses of the default routes: at most one for IPv4 and one for IPv6. */
+  readonly routed: readonly string[];
+};
+
+/**
+ * Returns the source address that the operating system selects for `destination`, or null if it has no route. Connecting a
+ * UDP socket only consults the routing table and sends nothing, on Linux, macOS and Windows alike.
+ */
+export async function sourceAddressFor(destination: string): Promise<string | null> {
+  const socket = createSocket(destination.includes(':') ? 'udp6' : 'udp4');
+  try {
+    socket.connect(9, destination);
+    await once(socket, 'connect');
+    return socket.address().address;
+  } catch {
+    // No default route, or no support for this address family. Both are normal.
+    return null;
+  } finally {
+    socket.close();
+  }
+}
+
+/** Reads the current configuration. Rejects if the system does not allow listing its interfaces. */
+export async function readNetwork(): Promise<Network> {
+  // Addresses reserved for documentation (RFC 5737, RFC 3849) normally match only the default route.
+  const sources = await Promise.all(['198.51.100.1', '2001:db8::1'].map(sourceAddressFor));
+  return { interfaces: networkInterfaces(), routed: sources.filter((source) => source !== null) };
+}
+
+const pollMs = 1_000;
+
+type MonitorOptions = {
+  readonly read: () => Promise<Network>;
+  /** Called after each change, but not for the first snapshot. */
+  readonly onChange: (previous: Network) => void;
+  /** Called once per series of failed reads. The last snapshot stays in use. */
+  readonly onError: (error: unknown) => void;
+};
+
+/** Keeps a snapshot of the network up to date by polling, because Node has no event for a change of Wi-Fi. */
+export class NetworkMonitor {
+  #current: Network = { interfaces: {}, routed: [] };
+  #timer: NodeJS.Timeout | undefined;
+  #isFailing = false;
+
+  constructor(private readonly options: MonitorOptions) {}
+
+  get current(): Network {
+    return this.#current;
+  }
+
+  /** Resolves once the first snapshot has been taken. */
+  async start(): Promise<void> {
+    await this.#update();
+    this.#timer = setInterval(async () => {
+      const previous = this.#current;
+      await this.#update();
+      if (!isDeepStrictEqual(previous, this.#current)) this.options.onChange(previous);
+    }, pollMs);
+  }
+
+  stop(): void {
+    clearInterval(this.#timer);
+  }
+
+  async #update(): Promise<void> {
+    try {
+      this.#current = await this.options.read();
+      this.#isFailing = false;
+    } catch (error) {
+      if (!this.#isFailing) this.options.onError(error);
+      this.#isFailing = true;
+    }
+  }
+}
