@@ -25,7 +25,7 @@ test('a phone joins with little, and without what is only shown later', async ({
   expect(bytes).toBeLessThan(firstLoadBytesMax);
 
   await page.getByRole('button', { name: 'Stage' }).click();
-  await expect(page.getByRole('alert')).toContainText('reload this tab');
+  await expect(page.getByRole('main').getByRole('alert')).toContainText('reload this tab');
   await page.unroute(laterParts);
   await page.reload();
   await expect(page.getByRole('heading', { name: 'Cluster' })).toBeVisible();

@@ -4,15 +4,7 @@ import { test } from '../support/live.js';
 import { blockWebSocket } from '../support/no-websocket.js';
 import { startSafari } from '../support/safari.js';
 import { startServer } from '../support/server.js';
-import { agreed, entered, linkedBy, meshed, openTab, startRaft } from '../support/tabs.js';
-
-/** Runs in the page. Whether it has loaded all chunks that it preloads after joining. */
-function hasPreloaded(): boolean {
-  const names = performance.getEntries().map(({ name }) => name);
-  return ['worker kept', '/korean-', '/qr-drawing-'].every((part) =>
-    names.some((name) => name.includes(part)),
-  );
-}
+import { agreed, entered, hasPreloaded, linkedBy, meshed, openTab, startRaft } from '../support/tabs.js';
 
 test('a cluster keeps running while the server is down, and accepts new tabs after it restarts @full', async ({
   context,
@@ -51,7 +43,11 @@ test('a cluster keeps running while the server is down, and accepts new tabs aft
     server = await startServer(server.port);
     expect(await relayed.submit({ op: 'get', path: '/during' })).toMatchObject({ value: 2 });
     await expect(relayed.page.getByText('The server is offline')).toBeHidden();
-    await agreed([ada, polling, relayed, await openTab(context, `${link}&name=Tom`)]);
+    await agreed([ada, polling, relayed]);
+    const tom = await openTab(context, `${link}&name=Tom`);
+    await expect(async () =>
+      expect(await tom.submit({ op: 'get', path: '/during' })).toMatchObject({ value: 2 }),
+    ).toPass();
   } finally {
     await server.stop();
   }

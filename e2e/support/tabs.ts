@@ -224,3 +224,11 @@ export async function agreed(tabs: readonly Tab[]): Promise<string> {
   }).toPass();
   return digest;
 }
+
+/** Runs in the page. Whether it has loaded all chunks that it preloads after joining. */
+export function hasPreloaded(): boolean {
+  const names = performance.getEntries().map(({ name }) => name);
+  return ['worker kept', '/korean-', '/qr-drawing-'].every((part) =>
+    names.some((name) => name.includes(part)),
+  );
+}

@@ -91,7 +91,7 @@ it('leaves no file open when a connection with pipelined requests closes', async
 
 it('answers pipelined requests in order', async () => {
   const { port } = await serve();
-  const requests = get('/') + get('/check') + get('/assets/app.js', 'Connection: close\r\n');
+  const requests = get('/') + get('/check/') + get('/assets/app.js', 'Connection: close\r\n');
   expect(await exchange(port, requests)).toMatch(/\npageHTTP.*\ncheckHTTP.*\nscript$/s);
 });
 

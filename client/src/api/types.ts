@@ -80,6 +80,7 @@ export const errorCodes = [
   'browser-refused',
   'browser-silent',
   'worker-failed',
+  'load-failed',
   'internal',
 ] as const;
 export type QuorateErrorCode = (typeof errorCodes)[number];

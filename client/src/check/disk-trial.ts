@@ -1,4 +1,5 @@
 import { inTime } from '../browser/index.js';
+import { reloadIfOutdated } from '../outdated.js';
 
 /** The worker's script comes over the network that is being checked. */
 const withinMs = 30_000;
@@ -15,6 +16,8 @@ export async function tryDisk(): Promise<'ok' | 'failed'> {
     await inTime(answer, withinMs);
     return 'ok';
   } catch (cause) {
+    // After an upgrade the worker's script is gone, which says nothing about the disk.
+    await reloadIfOutdated();
     console.warn('The disk does not work:', cause);
     return 'failed';
   } finally {

@@ -1,4 +1,4 @@
-import { signal } from '@preact/signals';
+import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { IceServer } from '@quorate/shared/wire';
 import type { Signaling } from '../mesh/index.js';
 import { LinkTrials } from './link-trials.js';
@@ -25,7 +25,7 @@ export class HostCheck {
   readonly trouble = signal<Trouble | null>(null);
 
   /** `found` resolves once `signaling` knows where the server is. */
-  constructor(signaling: Signaling, nodeId: string, found: Promise<Places>) {
+  constructor(signaling: Signaling, nodeId: string, found: Promise<ReadonlySignal<Places>>) {
     const messages = new Messages(signaling);
     new LinkTrials(messages, () => signaling.iceServers);
     echoPackets(signaling.packets(nodeId));
@@ -41,15 +41,20 @@ export class HostCheck {
     });
   }
 
-  async #open(signaling: Signaling, nodeId: string, found: Promise<Places>): Promise<void> {
+  async #open(signaling: Signaling, nodeId: string, found: Promise<ReadonlySignal<Places>>): Promise<void> {
     const places = await found;
     const { code } = await signaling.open(memberNames.host, nodeId);
     const follow = (): void => {
       this.trouble.value = signaling.state === 'online' ? null : 'no-server';
       // A server that is started again may have other options.
-      this.opened.value = { code, places, iceServers: signaling.iceServers, hasRelay: signaling.hasRelay };
+      this.opened.value = {
+        code,
+        places: places.value,
+        iceServers: signaling.iceServers,
+        hasRelay: signaling.hasRelay,
+      };
     };
     signaling.onState(follow);
-    follow();
+    effect(follow);
   }
 }

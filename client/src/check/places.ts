@@ -12,17 +12,18 @@ export type Places = {
 
 /** Whether this address means another machine to whoever else opens it. */
 export function isLoopback({ hostname }: URL): boolean {
-  return /^(localhost|127\.[\d.]+|\[::1\])$/.test(hostname);
+  return /^((.+\.)?localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/.test(hostname);
 }
 
 /** The host's own addresses for page and server, or, where those are of loopback, the server's first address in the network. */
 export function placesOf(pageUrl: string, serverUrl: string, lanAddresses: readonly string[]): Places {
   const page = new URL(pageUrl);
   const server = new URL(serverUrl);
-  const [first = server.origin, ...others] = isLoopback(server) ? lanAddresses : [];
+  const [first, ...others] = isLoopback(server) ? lanAddresses : [];
   return {
-    page: new URL(page.pathname, page.origin === server.origin ? first : page.origin),
-    server: new URL(first),
+    // A LAN address bypasses any proxy, and so the proxy's path prefix.
+    page: first === undefined ? new URL(page.pathname, page.origin) : new URL('check/', first),
+    server: new URL(first ?? server),
     others: others.map((address) => new URL(address).hostname),
     isLaptop: isLoopback(server) || /^[\d.]+$/.test(server.hostname),
   };

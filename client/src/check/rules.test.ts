@@ -40,3 +40,9 @@ it('a school’s server keeps its name, a copy of the page is named too, and eac
     'turn [2001:db8::1] TCP 5349 (TLS)',
   ]);
 });
+
+it('keeps a proxy’s path prefix, except in a LAN address, which bypasses the proxy', () => {
+  const [page, server] = ['http://localhost:8080/quorate/check/', 'http://localhost:8080/quorate/'];
+  expect(placesOf(page, server, []).page.href).toBe(page);
+  expect(placesOf(page, server, lan).page.href).toBe('http://192.168.1.20:3000/check/');
+});

@@ -1,4 +1,4 @@
-import { computed, signal } from '@preact/signals';
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import { normaliseRoomCode } from '@quorate/shared/wire';
 import { type Findings, HostCheck, PhoneCheck, type Places, placesOf } from '../check/index.js';
 import { recall, remember } from '../choices.js';
@@ -6,7 +6,7 @@ import { Signaling } from '../mesh/index.js';
 import { createVisitor } from '../node/index.js';
 import { type CheckPage, keepAwake, staysOn } from '../views/index.js';
 import { browserName } from './browser-name.js';
-import { findServer } from './server/find-server.js';
+import { PageServer } from './server/page-server.js';
 import { seatProver } from './signatures.js';
 
 const deviceKey = 'quorate.check-device';
@@ -46,8 +46,8 @@ function keepScreenOn() {
 }
 
 /** Resolves once the connection knows where to go. */
-async function findPlaces(signaling: Signaling): Promise<Places> {
-  const { address, config } = await findServer(new URL('..', window.location.href));
-  signaling.setUrl(address);
-  return placesOf(window.location.href, address, config?.lanAddresses ?? []);
+async function findPlaces(signaling: Signaling): Promise<ReadonlySignal<Places>> {
+  const server = new PageServer(signaling, new URL('..', window.location.href));
+  const url = await server.found;
+  return computed(() => placesOf(window.location.href, url, server.lanAddresses.value));
 }

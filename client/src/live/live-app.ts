@@ -16,6 +16,7 @@ import {
   type LabListener,
   type NodeFailure,
 } from '../node/index.js';
+import { reloadIfOutdated } from '../outdated.js';
 import {
   checkName,
   createDocument,
@@ -35,7 +36,7 @@ import { RoomSignals } from './room-signals.js';
 import { type KeptRoom, nothingKept, RoomStorage } from './room-storage.js';
 import { PageServer } from './server/page-server.js';
 import { linkIdentity, seatProver, signerOf } from './signatures.js';
-import { keepWorker, startWorker } from './start-worker.js';
+import { isWorkerMissing, keepWorker, startWorker } from './start-worker.js';
 
 /** This page's place in its room. A watching page has an id for its links, and no identity to come back as. */
 type Seat = {
@@ -70,7 +71,7 @@ function found({ identity }: Claim, code: string): Promise<RoomVersion> {
   );
 }
 
-function createLab({ identity, origin }: Claim, listener: LabListener, server: PageServer): Lab {
+function createLab({ identity, origin }: Claim, listener: LabListener): Lab {
   const { nodeId, room, keys, generation } = identity;
   return new Lab({
     self: nodeId,
@@ -79,7 +80,7 @@ function createLab({ identity, origin }: Claim, listener: LabListener, server: P
     fence: { generation },
     returning: origin === 'returning',
     listener,
-    createWorker: (events) => startWorker(events, server.isOffline),
+    createWorker: startWorker,
     ...browserPage,
   });
 }
@@ -98,7 +99,13 @@ export class LiveApp extends RoomSignals implements App {
   readonly #isPacketRefused = signal(false);
   /** The browser has refused to keep the room as it is now. */
   readonly #isUnkept = signal(false);
+  readonly #isChunkMissing = signal(false);
+  /** The server rejects this page's version of the signaling protocol. */
+  readonly #isIncompatible = signal(false);
   readonly notice = computed<Notice | null>(() => {
+    if (this.#isIncompatible.value) return 'server-upgraded';
+    if (this.room.value !== null && (this.#isChunkMissing.value || isWorkerMissing.value))
+      return 'load-failed';
     if (typeof RTCPeerConnection === 'undefined' && !this.#signaling.hasRelay) return 'no-links';
     if (this.#isUnkept.value) return 'not-kept';
     if (this.isMixed.value) return 'mixed-versions';
@@ -111,12 +118,18 @@ export class LiveApp extends RoomSignals implements App {
   readonly #signaling = new Signaling();
   readonly #server = new PageServer(this.#signaling);
   readonly addresses = this.#server.pages;
+  /** The front page may stay open across an upgrade. Any other address enters a room right after loading. */
+  readonly #mayBeOutdated = parseAddress(window.location.search).page === 'front';
   #watching = false;
   #claimed: Claim | null = null;
   #room: Room | null = null;
 
   constructor() {
     super(new Quorate());
+    window.addEventListener('vite:preloadError', ({ payload }) => {
+      // The system's fonts are a good enough fallback.
+      if (!payload.message.includes('/fonts-')) this.#isChunkMissing.value = true;
+    });
     effect(() => {
       // Somebody else has come: the room goes on.
       if (this.room.value?.tabs.some((tab) => !tab.self && tab.presence === 'here') === true)
@@ -171,6 +184,10 @@ export class LiveApp extends RoomSignals implements App {
     });
   }
 
+  chooseAddress(address: string): void {
+    this.#server.choose(address);
+  }
+
   continueRoom(): void {
     this.reopened.value = null;
   }
@@ -209,6 +226,8 @@ export class LiveApp extends RoomSignals implements App {
       this.#isSlow.value = true;
     }, slowStartMs);
     try {
+      // The address already names the room, so the reloaded page enters it.
+      if (this.#mayBeOutdated) await reloadIfOutdated();
       await this.#server.found;
       await way();
       // It may be over before it has begun: the first tab met tells that the room has ended.
@@ -337,7 +356,7 @@ export class LiveApp extends RoomSignals implements App {
       signer: watching ? null : signer,
       lies: kept.lies,
       answers: kept.answers,
-      createLab: claim === null ? null : (listener) => createLab(claim, listener, this.#server),
+      createLab: claim === null ? null : (listener) => createLab(claim, listener),
       introduce: (wanted) => {
         if (wanted) this.#signaling.resume();
         else this.#signaling.pause();
@@ -389,14 +408,21 @@ export class LiveApp extends RoomSignals implements App {
     room.halt();
     this.#room = null;
     await this.#signaling.leave();
+    if (isWorkerMissing.value) throw new QuorateError('load-failed', strings.value.errors['load-failed']);
     throw new QuorateError(failure.isDiskUnreadable ? 'browser-refused' : 'worker-failed', failure.why);
   }
 
   #connect(room: Room): void {
     this.#signaling.onMembers((members) => room.setMembers(members));
-    this.#signaling.onState((state) => room.setServer(state));
+    this.#signaling.onState((state) => {
+      room.setServer(state);
+      if (state !== 'online') return;
+      this.#isIncompatible.value = false;
+      if (room.lab !== null) keepWorker();
+    });
     this.#signaling.onError((error) => {
       if (error.code === 'replaced') return this.#end(error.message);
+      if (error.code === 'version-mismatch') this.#isIncompatible.value = true;
       if (error.code === 'packet-too-large') this.#isPacketRefused.value = true;
       console.warn(`The server: ${error.message}`);
     });

@@ -1,3 +1,4 @@
+import { signal } from '@preact/signals';
 import labWorker from 'lab-worker-url';
 import type { WorkerEvents, WorkerPort } from '../node/index.js';
 import { copyScript } from './worker-copy.js';
@@ -5,28 +6,42 @@ import { copyScript } from './worker-copy.js';
 /** The worker's scripts in this page's memory; null until they are there. */
 let copy: string | null = null;
 
-/** From now on a crashed node can restart without the server that has sent the page. */
+/** Whether downloading the worker's scripts has failed, because the server is offline or has been upgraded. */
+export const isWorkerMissing = signal(false);
+
+/** Copies the worker's scripts into memory, so that a crashed node can restart without the server. Does nothing if they are there. */
 export function keepWorker(): void {
   // Sources that are served one by one can't be copied.
-  if (import.meta.env.DEV) return;
+  if (import.meta.env.DEV || copy !== null) return;
   copyScript(labWorker).then(
     (address) => {
       copy = address;
+      isWorkerMissing.value = false;
       performance.mark('worker kept');
     },
-    (cause: unknown) => console.warn('The lab’s scripts could not be kept:', cause),
+    (cause: unknown) => {
+      isWorkerMissing.value = true;
+      console.warn('Could not copy the worker’s scripts:', cause);
+    },
   );
 }
 
-/** Starts a lab's worker on a thread of its own. */
-export function startWorker({ onMessage, onError }: WorkerEvents, isServerAway: boolean): WorkerPort {
-  const worker = create(isServerAway ? (copy ?? labWorker) : labWorker);
+/** Starts the node's worker, from the copy in memory if there is one: even a running server may no longer have this build. */
+export function startWorker({ onMessage, onError }: WorkerEvents): WorkerPort {
+  const script = copy ?? labWorker;
+  const worker = create(script);
   if (worker === null) {
     setTimeout(() => onError('this browser starts no worker'));
     return { post: () => undefined, terminate: () => undefined };
   }
   worker.onmessage = ({ data }: MessageEvent<Parameters<WorkerEvents['onMessage']>[0]>) => onMessage(data);
-  worker.onerror = ({ message }) => onError(message);
+  worker.onerror = (event: Event) => {
+    if (event instanceof ErrorEvent) return onError(event.message);
+    // A plain Event means that the script did not load. A static host's CSP may forbid the copy, so the next start uses the network.
+    if (script === copy) copy = null;
+    else isWorkerMissing.value = true;
+    onError('the worker’s script could not be loaded');
+  };
   return {
     post: (message, transfer = []) => worker.postMessage(message, transfer),
     terminate: () => worker.terminate(),

@@ -78,6 +78,9 @@ export const en = {
   },
 
   notices: {
+    'server-upgraded':
+      'The server now runs another version of Quorate. Reload this tab to reconnect as the same node.',
+    'load-failed': errorsEn['load-failed'],
     'no-links':
       'This browser can’t reach other tabs: it has no WebRTC, and the server does not relay. Use another browser.',
     'not-kept': 'This browser does not keep the room any more. Leave a tab open until the lesson ends.',
@@ -118,6 +121,8 @@ export const en = {
     serverConnecting: 'Looking for the server…',
     check: 'Check the network',
     warns: 'Does a phone warn that this is not private? Press Advanced (Safari: Show Details), and go on.',
+    changeAddress: 'Change address',
+    changeAddressTitle: 'This computer is in several networks. Choose the one that the class is in.',
     noLan: 'This address works on this machine only.',
     mesh: 'Mesh',
     reachable: (there: number, all: number) => `${there} of ${all} reachable`,
@@ -196,7 +201,7 @@ export const en = {
     mine: 'My node',
     label: 'Views',
     notLoaded:
-      'The server did not answer when this screen was to be loaded. Your node goes on; reload this tab once the server is back.',
+      'This screen did not load, because the server was updated or unreachable. Your node keeps running; reload this tab while the server is running.',
   },
 
   bar: {

@@ -49,5 +49,7 @@ export const errorsEn = {
   'worker-failed': 'This tab’s node could not start. Reload the tab, or try another browser.',
   'browser-silent':
     'This browser does not answer the page. Close its other windows, or start it again, and reload.',
+  'load-failed':
+    'Part of this page did not load, because the server was updated or unreachable. Reload this tab while the server is running.',
   internal: 'Something went wrong in this tab. Reload it.',
 };

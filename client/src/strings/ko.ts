@@ -76,6 +76,9 @@ export const ko: Strings = {
   },
 
   notices: {
+    'server-upgraded':
+      '서버의 Quorate 버전이 바뀌었습니다. 이 탭을 새로고침하면 같은 노드로 다시 연결됩니다.',
+    'load-failed': errorsKo['load-failed'],
     'no-links':
       '이 브라우저는 다른 탭에 연결할 수 없습니다. WebRTC가 없고 서버도 중계하지 않습니다. 다른 브라우저를 쓰세요.',
     'not-kept': '이 브라우저가 더는 방을 저장하지 못합니다. 수업이 끝날 때까지 탭 하나는 열어 두세요.',
@@ -115,6 +118,9 @@ export const ko: Strings = {
     serverConnecting: '서버를 찾는 중…',
     check: '네트워크 점검',
     warns: '비공개 연결이 아니라는 경고가 나오면 고급(Safari는 세부사항 보기)을 누르고 계속하세요.',
+    changeAddress: '주소 바꾸기',
+    changeAddressTitle:
+      '이 컴퓨터는 여러 네트워크에 연결되어 있습니다. 학생들이 접속한 네트워크의 주소를 고르세요.',
     noLan: '이 주소는 이 컴퓨터에서만 됩니다.',
     mesh: '연결망',
     reachable: (there, all) => `${all}개 중 ${there}개 연결됨`,
@@ -188,7 +194,7 @@ export const ko: Strings = {
     mine: '내 노드',
     label: '화면',
     notLoaded:
-      '서버가 응답하지 않아 이 화면을 불러오지 못했습니다. 내 노드는 계속 돌아갑니다. 서버가 다시 응답하면 이 탭을 새로고침하세요.',
+      '서버가 업데이트되었거나 응답하지 않아 이 화면을 불러오지 못했습니다. 내 노드는 계속 돌아갑니다. 서버가 켜져 있을 때 이 탭을 새로고침하세요.',
   },
 
   bar: {

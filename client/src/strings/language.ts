@@ -33,6 +33,9 @@ async function show(next: Language): Promise<void> {
     korean.value = next === 'ko' ? await loadKorean() : null;
   } catch (cause) {
     // Said in Korean to whoever asks for it.
-    throw new Error('한국어를 불러오지 못했습니다. 서버가 다시 응답하면 이 탭을 새로고침하세요.', { cause });
+    throw new Error(
+      '한국어를 불러오지 못했습니다. 서버가 업데이트되었거나 응답하지 않습니다. 서버가 켜져 있을 때 이 탭을 새로고침하세요.',
+      { cause },
+    );
   }
 }

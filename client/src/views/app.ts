@@ -37,9 +37,15 @@ export type Problem = {
 
 /**
  * Something that people should know and that stops nothing: a browser that links to nobody, a room that is not kept, a tab of
- * another version, a packet that the server refused.
+ * another version, a packet that the server refused, a chunk that did not load, a server with another protocol version.
  */
-export type Notice = 'no-links' | 'not-kept' | 'mixed-versions' | 'packet-too-large';
+export type Notice =
+  | 'server-upgraded'
+  | 'load-failed'
+  | 'no-links'
+  | 'not-kept'
+  | 'mixed-versions'
+  | 'packet-too-large';
 
 /** An exercise of a class of one, as far as it has come. Names are those of its texts. */
 export type Exercising = {
@@ -189,6 +195,8 @@ export interface App {
   readonly evidence: ReadonlySignal<readonly Evidence[]>;
   /** Where others get the page, best first: `http://192.168.1.20:3000`, `https://school.example/quorate/`. */
   readonly addresses: ReadonlySignal<readonly string[]>;
+  /** Makes one of `addresses` the first, here and in this browser's other tabs. */
+  chooseAddress?(address: string): void;
   /** The tab that asked where it is, and how often it has; the Stages flash its disc. */
   readonly flashed: ReadonlySignal<{ readonly node: string; readonly serial: number } | null>;
   readonly quorate: QuorateApi;

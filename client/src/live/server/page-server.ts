@@ -1,26 +1,63 @@
-import { signal } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
+import type { ServerConfig } from '@quorate/shared/wire';
+import { isLoopback } from '../../check/index.js';
+import { recall, remember } from '../../choices.js';
 import type { Signaling } from '../../mesh/index.js';
-import { findServer } from './find-server.js';
+import { fetchConfig, findServer } from './find-server.js';
 
-/** The signaling server of this page, as configured by `config.json`. */
+const choiceKey = 'quorate.invitation-address';
+const pollMs = 2_000;
+
+/**
+ * Finds this page's signaling server, and tracks the URL that invitations use. A page invites to its own URL, unless it was
+ * loaded from the server over loopback. Then it uses one of the server's LAN addresses, which change with the Wi-Fi.
+ */
 export class PageServer {
-  readonly #signaling: Signaling;
-  /** Resolves once `signaling` has the server's address; rejects as `findServer` does. */
-  readonly found: Promise<void>;
-  /** URLs at which other devices can load the page, best first. */
-  readonly pages = signal<readonly string[]>([]);
+  readonly #folder: URL;
+  /** LAN addresses in the server's order of preference. */
+  readonly #ranked = signal<readonly string[]>([]);
+  readonly #chosen = signal(recall(choiceKey));
 
-  constructor(signaling: Signaling) {
-    this.#signaling = signaling;
-    this.found = findServer().then((server) => {
-      this.pages.value = server.pages;
-      signaling.setUrl(server.address);
+  /** Resolves to the server's base URL once `signaling` has it; rejects as `findServer` does. */
+  readonly found: Promise<string>;
+  /** The server's LAN addresses, with the user's choice first. Empty if this page invites to its own URL. */
+  readonly lanAddresses = computed(() => {
+    const [ranked, chosen] = [this.#ranked.value, this.#chosen.value];
+    return [...ranked.filter((url) => url === chosen), ...ranked.filter((url) => url !== chosen)];
+  });
+  /** URLs at which other devices can load the page. Invitations use the first. */
+  readonly pages = computed(() => {
+    const lan = this.lanAddresses.value;
+    return lan.length > 0 ? lan : [this.#folder.href];
+  });
+
+  /** `folder` is the URL of the built client's root. */
+  constructor(signaling: Pick<Signaling, 'setUrl'>, folder = new URL('.', location.href)) {
+    this.#folder = folder;
+    this.found = findServer(folder).then(({ url, config }) => {
+      signaling.setUrl(url);
+      if (url === folder.href && isLoopback(folder)) this.#track(config);
+      return url;
     });
     // The error is shown when the user tries to enter a room.
     this.found.catch((cause: unknown) => console.warn(cause));
   }
 
-  get isOffline(): boolean {
-    return this.#signaling.state !== 'online';
+  /** Prefers one of `lanAddresses` in all tabs of this browser, whenever the server has that address. */
+  choose(url: string): void {
+    // Choosing the server's own preference returns to following it.
+    remember(choiceKey, url === this.#ranked.peek()[0] ? null : url);
+    this.#chosen.value = recall(choiceKey);
+  }
+
+  #track(config: ServerConfig | null): void {
+    if (config !== null && config.lanAddresses.join() !== this.#ranked.peek().join())
+      this.#ranked.value = config.lanAddresses;
+    // The choice may have been made in another tab.
+    this.#chosen.value = recall(choiceKey);
+    setTimeout(
+      async () => this.#track(document.hidden ? null : await fetchConfig(this.#folder.href)),
+      pollMs,
+    );
   }
 }

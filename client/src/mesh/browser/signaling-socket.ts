@@ -7,7 +7,7 @@ export type SignalingSocket = Socket<ServerToClientEvents, ClientToServerEvents>
 const reconnectDelayMs = 300;
 export const reconnectDelayMaxMs = 3000;
 
-/** A socket to the server at this origin, or at the page's own; not yet connected. */
+/** Creates an unconnected socket. `url` is the server's base URL, which may have a path; the default is the page's origin. */
 export function createSocket(url: string | undefined): SignalingSocket {
   const options = {
     // WebSocket saves a round trip; long polling gets through where a school's proxy knows no WebSocket.
@@ -20,5 +20,8 @@ export function createSocket(url: string | undefined): SignalingSocket {
     reconnectionDelay: reconnectDelayMs,
     reconnectionDelayMax: reconnectDelayMaxMs,
   };
-  return url === undefined ? io(options) : io(url, options);
+  if (url === undefined) return io(options);
+  // socket.io would take a path in the URL for a namespace.
+  const { origin, pathname } = new URL(url);
+  return io(origin, { ...options, path: `${pathname.replace(/\/$/, '')}/socket.io/` });
 }

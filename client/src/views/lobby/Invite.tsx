@@ -69,6 +69,7 @@ export function Invite() {
           {text.openTabs}
         </Button>
         {!screen.app.watching && <IntroductionsButton />}
+        <AddressChoice />
       </div>
       {hasCopyFailed && <CopyField label={text.copy} text={invite.link} hasFailed />}
       <HostKey />
@@ -79,5 +80,31 @@ export function Invite() {
       {invite.isLocal && <p class="why">{text.noLan}</p>}
       <ServerLine />
     </section>
+  );
+}
+
+/** Offers the server's other addresses, if it is in several networks. */
+function AddressChoice() {
+  const { app } = useScreen();
+  const addresses = app.addresses.value;
+  const text = strings.value.lobby;
+  if (addresses.length < 2) return null;
+  return (
+    <select
+      class="button"
+      aria-label={text.changeAddress}
+      title={text.changeAddressTitle}
+      value=""
+      onChange={({ currentTarget }) => app.chooseAddress?.(currentTarget.value)}
+    >
+      <option value="" disabled>
+        {text.changeAddress}
+      </option>
+      {addresses.slice(1).map((address) => (
+        <option key={address} value={address}>
+          {new URL(address).host}
+        </option>
+      ))}
+    </select>
   );
 }

@@ -13,7 +13,9 @@ export function ServerOffline() {
   const screen = useScreen();
   const room = screen.app.room.value;
   const isOffline = useLasting(room?.server !== 'online' && room?.introductions === true, graceMs);
-  return isOffline && !screen.isWall ? <Banner isIsolated={isCutOff(room)} /> : null;
+  // An upgraded server that rejects this page is not offline, and has a notice of its own.
+  const isRejected = screen.app.notice.value === 'server-upgraded';
+  return isOffline && !isRejected && !screen.isWall ? <Banner isIsolated={isCutOff(room)} /> : null;
 }
 
 function Banner({ isIsolated }: { readonly isIsolated: boolean }) {

@@ -1,3 +1,4 @@
+import { isLoopback } from '../../check/index.js';
 import { useScreen } from '../screen.js';
 
 /** How others come in: the best address, and the link that the QR code holds. */
@@ -11,7 +12,7 @@ export function useInvite(): {
   readonly isLocal: boolean;
 } {
   const { app } = useScreen();
-  const base = app.addresses.value[0] ?? location.origin;
+  const base = app.addresses.value[0] ?? new URL('.', location.href);
   const code = app.room.value?.code ?? '';
   const hostKey = app.room.value?.hostKey ?? null;
   const url = new URL(base);
@@ -21,13 +22,13 @@ export function useInvite(): {
     code,
     query: query.toString(),
     link: `${url.origin}${url.pathname}?${query}`,
-    isLocal: url.hostname === 'localhost' || url.hostname.startsWith('127.'),
+    isLocal: isLoopback(url),
   };
 }
 
 /** Whether browsers are likely to warn of this address: public certificates are for names, and `--https` is reached by a number. */
 export function mayWarn({ protocol, hostname }: URL): boolean {
-  return protocol === 'https:' && /^[\d.]+$/.test(hostname);
+  return protocol === 'https:' && /^[\d.]+$|^\[/.test(hostname);
 }
 
 /** A code as one would read it aloud: `maple otter 42`. */

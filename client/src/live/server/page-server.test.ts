@@ -1,0 +1,104 @@
+import { signalingVersion } from '@quorate/shared/wire';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { PageServer } from './page-server.js';
+
+const [wifi, cable, hotspot] = [
+  'http://10.20.0.7:3000',
+  'http://192.168.7.2:3000',
+  'http://172.20.10.2:3000',
+];
+/** The response to each URL. Other requests fail. */
+const files = new Map<string, unknown>();
+const setUrl = vi.fn();
+
+function serve(folder: string, ...lanAddresses: string[]): void {
+  files.set(`${folder}config.json`, { version: signalingVersion, relay: true, lanAddresses });
+}
+
+async function open(folder: string): Promise<PageServer> {
+  vi.stubGlobal('location', new URL(folder));
+  const server = new PageServer({ setUrl });
+  await server.found;
+  return server;
+}
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  vi.stubGlobal('document', { hidden: false });
+  vi.stubGlobal('fetch', async ({ href }: URL) => {
+    const text = JSON.stringify(files.get(href) ?? null);
+    return { status: files.has(href) ? 200 : 502, text: async () => text };
+  });
+  const stored = new Map<string, string>();
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => stored.get(key) ?? null,
+    setItem: (key: string, value: string) => stored.set(key, value),
+    removeItem: (key: string) => stored.delete(key),
+  });
+});
+
+afterEach(() => {
+  files.clear();
+  vi.clearAllTimers();
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+const localhost = 'http://localhost:3000/';
+
+it('follows a change of Wi-Fi, and keeps the last address while the server is offline', async () => {
+  serve(localhost, wifi);
+  const { pages } = await open(localhost);
+  files.clear();
+  await vi.advanceTimersByTimeAsync(3_000);
+  expect(pages.value).toEqual([wifi]);
+  serve(localhost, hotspot);
+  await vi.advanceTimersByTimeAsync(3_000);
+  expect(pages.value).toEqual([hotspot]);
+});
+
+it('gets an address when the server was offline at first', async () => {
+  const { pages } = await open(localhost);
+  serve(localhost, wifi);
+  await vi.advanceTimersByTimeAsync(3_000);
+  expect(pages.value).toEqual([wifi]);
+});
+
+it('shares the chosen address with other tabs, and drops it when the server loses it', async () => {
+  serve(localhost, wifi, cable);
+  const [lobby, projector] = [await open(localhost), await open(localhost)];
+  lobby.choose(cable);
+  expect(lobby.pages.value).toEqual([cable, wifi]);
+  await vi.advanceTimersByTimeAsync(3_000);
+  expect(projector.pages.value).toEqual([cable, wifi]);
+  serve(localhost, hotspot);
+  await vi.advanceTimersByTimeAsync(3_000);
+  expect(projector.pages.value).toEqual([hotspot]);
+});
+
+it('follows the server’s order again after the user has chosen its first address', async () => {
+  serve(localhost, wifi, cable);
+  const lobby = await open(localhost);
+  lobby.choose(cable);
+  lobby.choose(wifi);
+  serve(localhost, hotspot, wifi, cable);
+  await vi.advanceTimersByTimeAsync(3_000);
+  expect(lobby.pages.value[0]).toBe(hotspot);
+});
+
+it.each(['http://classroom.test:4813/', 'https://school.example/quorate/', 'http://127.example/'])(
+  'invites to %s and connects there, whatever addresses the server reports',
+  async (folder) => {
+    serve(folder, wifi);
+    expect((await open(folder)).pages.value).toEqual([folder]);
+    expect(setUrl).toHaveBeenLastCalledWith(folder);
+  },
+);
+
+it('keeps the path of the server that a static copy names', async () => {
+  const copy = 'https://school.example/copy/';
+  files.set(`${copy}config.json`, { server: 'https://signal.example/quorate' });
+  serve('https://signal.example/quorate/');
+  expect((await open(copy)).pages.value).toEqual([copy]);
+  expect(setUrl).toHaveBeenLastCalledWith('https://signal.example/quorate/');
+});

@@ -1,0 +1,87 @@
+import { expect, type Page } from '@playwright/test';
+import { expectAnswer, linkOf, openPage } from '../support/check.js';
+import { test } from '../support/live.js';
+import { blockWebSocket } from '../support/no-websocket.js';
+import { startProxy } from '../support/proxy.js';
+import { startServer } from '../support/server.js';
+import { entered, meshed, openTab } from '../support/tabs.js';
+
+/** Waits until the page's QR code holds a link that starts with `prefix`. */
+async function expectInvitation(page: Page, prefix: string): Promise<void> {
+  await expect(page.locator(`.qr[aria-label^="${prefix}?room="] path`)).toHaveAttribute('d', /^M/);
+}
+
+async function openProjector(host: Page): Promise<Page> {
+  const opened = host.context().waitForEvent('page');
+  await host.getByRole('button', { name: 'The wall' }).click();
+  return (await entered(await opened)).page;
+}
+
+test('lobby, projector and network check follow a change of Wi-Fi and the teacher’s choice @full', async ({
+  context,
+  server,
+}) => {
+  let lanAddresses = ['http://10.20.0.7:3000'];
+  const config: object = await (await fetch(`${server.url}/config.json`)).json();
+  await context.route('**/config.json', (route) => route.fulfill({ json: { ...config, lanAddresses } }));
+  const { page: lobby } = await openTab(context, `${server.url}/?host=1&name=Ada`);
+  const projector = await openProjector(lobby);
+  const check = await openPage(context, `${server.url}/check/?host=1`);
+  const expectEverywhere = async (host: string): Promise<void> => {
+    for (const page of [lobby, projector]) await expectInvitation(page, `http://${host}/`);
+    await expectInvitation(check, `http://${host}/check/`);
+    await expect(lobby.locator('.invite .address')).toHaveText(host);
+  };
+  const choice = lobby.getByRole('combobox', { name: 'Change address' });
+  await expectEverywhere('10.20.0.7:3000');
+  await expect(choice).toBeHidden();
+
+  lanAddresses = ['http://172.20.10.2:3000', 'http://192.168.137.1:3000'];
+  await expectEverywhere('172.20.10.2:3000');
+  await choice.selectOption('192.168.137.1:3000');
+  await expectEverywhere('192.168.137.1:3000');
+  await choice.selectOption('172.20.10.2:3000');
+  await expectEverywhere('172.20.10.2:3000');
+});
+
+for (const [prefix, options, tag] of [
+  ['/quorate', [], ''],
+  ['/quorate', ['--trust-proxy', 'loopback'], ' @full'],
+  ['', [], ' @full'],
+] as const) {
+  const name = `at ${prefix}/, ${options.length > 0 ? 'with' : 'without'} --trust-proxy`;
+  test(`works behind a reverse proxy ${name}${tag}`, async ({ profile }) => {
+    const server = await startServer(0, ...options);
+    const proxy = await startProxy(server.port, prefix);
+    const base = `${proxy.origin}${prefix}`;
+    try {
+      const context = await profile.context();
+      // Without the trailing slash, a browser first requests the page's scripts outside the prefix.
+      const ada = await openTab(context, `${base}?host=1&name=Ada`);
+      const straysBefore = proxy.strays.length;
+      await expectInvitation(ada.page, `${base}/`);
+      const phone = await context.newPage();
+      await phone.addInitScript(blockWebSocket);
+      await phone.goto(`${base}/?room=${await ada.code()}&name=Jun`);
+      await meshed([ada, await entered(phone)]);
+      if (tag !== '') {
+        await expectInvitation(await openProjector(ada.page), `${base}/`);
+        const check = await openPage(context, `${base}/check?host=1`);
+        await expectInvitation(check, `${base}/check/`);
+        await expectAnswer(
+          await openPage(context, (await linkOf(check)).href),
+          'Ready for class',
+          'screen on',
+        );
+        await phone.goto(`${base}/alone`);
+        await expect(phone.getByRole('heading').first()).toBeVisible();
+        await phone.goto(`${base}/no/such/page`);
+        await expect(phone).toHaveURL(`${base}/`);
+      }
+      expect(proxy.strays.slice(straysBefore)).toEqual([]);
+    } finally {
+      proxy.close();
+      await server.stop();
+    }
+  });
+}

@@ -1,0 +1,108 @@
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect } from '@playwright/test';
+import { expectAnswer, linkOf, openPage } from '../support/check.js';
+import { test as live } from '../support/live.js';
+import { root } from '../support/root.js';
+import { startServer } from '../support/server.js';
+import { entered, hasPreloaded, meshed, openTab, startRaft } from '../support/tabs.js';
+
+/** Copies the built client to `folder`, with another hash in the name of every script and style sheet. */
+async function copyWithOtherHashes(folder: string): Promise<void> {
+  const dist = path.join(root, 'client/dist');
+  const files = (await readdir(dist, { recursive: true })).filter((file) => /\.(js|css|html)$/.test(file));
+  const names = new Set(files.map((file) => path.basename(file)));
+  const rename = (text: string): string =>
+    text.replace(/[\w-]+-[\w-]{8}\.(?:js|css)/g, (name) =>
+      names.has(name) ? name.replace(/.{3}\./, 'NEW.') : name,
+    );
+  for (const file of files) {
+    const target = path.join(folder, rename(file));
+    await mkdir(path.dirname(target), { recursive: true });
+    await writeFile(target, rename(await readFile(path.join(dist, file), 'utf8')));
+  }
+}
+
+/** A server that `upgrade` restarts with another build. */
+type Site = { readonly url: string; upgrade(): Promise<void> };
+
+const test = live.extend<{ site: Site }>({
+  site: async ({ context }, use) => {
+    const folder = await mkdtemp(path.join(tmpdir(), 'quorate-upgrade-'));
+    let server = await startServer();
+    const upgrade = async (): Promise<void> => {
+      await Promise.all([server.stop(), copyWithOtherHashes(folder)]);
+      for (const page of context.pages().slice(0, 1))
+        await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
+      server = await startServer(server.port, '--static', folder);
+    };
+    await use({ url: server.url, upgrade });
+    await server.stop();
+    await rm(folder, { recursive: true });
+  },
+});
+
+test('after an upgrade, a tab on the front page joins and an old tab restarts its node', async ({
+  context,
+  site,
+}) => {
+  const ada = await openTab(context, `${site.url}/?host=1&name=Ada`);
+  await startRaft([ada]);
+  await ada.submit({ op: 'put', path: '/a', value: 1 });
+  await ada.page.waitForFunction(hasPreloaded, undefined, { polling: 50 });
+  const front = await openPage(context, `${site.url}/?room=${await ada.code()}`);
+  await front.locator('#join-name').fill('Jun');
+
+  await site.upgrade();
+  await expect.poll(async () => (await ada.room()).server).toBe('online');
+  await ada.page.evaluate(() => window.quorate.crash());
+  await ada.page.evaluate(() => window.quorate.restart());
+  expect(await ada.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 1 });
+
+  await Promise.all([front.waitForEvent('load'), front.keyboard.press('Enter')]);
+  const jun = await entered(front);
+  await meshed([ada, jun]);
+  await expect(async () =>
+    expect(await jun.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 1 }),
+  ).toPass();
+  await ada.page.keyboard.press('l');
+  await expect(ada.page.locator('html')).toHaveAttribute('lang', 'ko');
+  await expect(ada.page.locator('.trouble.notice')).toBeHidden();
+});
+
+test('after an upgrade, an open network check does not blame the disk @full', async ({ context, site }) => {
+  const host = await openPage(context, `${site.url}/check/?host=1`);
+  const phone = await openPage(context, `${site.url}/check/${(await linkOf(host)).search}`);
+  await expectAnswer(phone, 'Ready for class', '');
+  await Promise.all([phone.waitForEvent('load'), site.upgrade()]);
+  await expectAnswer(phone, 'Ready for class', '');
+});
+
+for (const chunk of ['lab', 'registry', 'browser-relay', 'qr-drawing', 'korean', 'run-screens']) {
+  test(`asks for a reload when the ${chunk} chunk is missing @full`, async ({ context, page, server }) => {
+    await context.route(`**/assets/${chunk}-*`, (route) => route.fulfill({ status: 404 }));
+    await page.goto(`${server.url}/?host=1&name=Ada`);
+    await expect(page.getByText('Part of this page did not load')).toBeVisible();
+    await expect(page.getByText('cookies')).toBeHidden();
+  });
+}
+
+test('asks for a reload when the new server rejects this page’s protocol version @full', async ({
+  context,
+  site,
+}) => {
+  let isIncompatible = false;
+  await context.routeWebSocket(/socket\.io/, (socket) => {
+    const upstream = socket.connectToServer();
+    socket.onMessage((message) =>
+      upstream.send(
+        isIncompatible ? String(message).replace(/^40\{"version":\d+/, '40{"version":0') : message,
+      ),
+    );
+  });
+  const { page } = await openTab(context, `${site.url}/?host=1&name=Ada`);
+  isIncompatible = true;
+  await site.upgrade();
+  await expect(page.getByText('The server now runs another version')).toBeVisible();
+});
