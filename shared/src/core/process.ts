@@ -2,6 +2,9 @@ import type { DiskImage, DiskOp } from './disk.js';
 import type { Index, InstanceName, NodeId, Reign, RequestId, WriteId } from './ids.js';
 import type { Observation, Standing } from './observation.js';
 
+/** The slowest supported speed of a cluster, as a fraction of real time. */
+export const speedMin = 1 / 1000;
+
 /** One applied entry's answer from the store. */
 export type Outcome = {
   readonly index: Index;
@@ -105,7 +108,17 @@ export type ProcessEvent<Message> =
   | { readonly type: 'snapshotSent'; readonly now: number; readonly to: NodeId; readonly ok: boolean }
   | { readonly type: 'snapshotInstalled'; readonly now: number; readonly index: Index }
   | { readonly type: 'snapshotRejected'; readonly now: number; readonly reason: string }
-  /** The node slept or its pace changed: what it believed about time is void (leases end, a leader proves itself anew). */
+  /**
+   * The node's clock now runs at `speed` times real time, or is paused. Sent after `start` and on every change, but only to the server of
+   * a protocol whose safety depends on clocks (`Bears.clocks`). Other nodes may apply the same change earlier, later or never.
+   */
+  | {
+      readonly type: 'speedChanged';
+      readonly now: number;
+      readonly speed: number;
+      readonly isPaused: boolean;
+    }
+  /** The node slept for `byMs`, or (0) it resumed or changed speed. Intervals measured across this event are unreliable, so a leader ends its lease. */
   | { readonly type: 'clockJumped'; readonly now: number; readonly byMs: number };
 
 /** Why a local user's request was not answered with a result. `unknown` outcomes may still take effect. */

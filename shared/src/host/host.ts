@@ -6,6 +6,7 @@ import type { HostContext, HostPorts, StepObserver } from './context.js';
 import type { Contradiction } from './evidence/statements.js';
 import type { Instance } from './instance.js';
 import { type Cancel, LabClock } from './lab/lab-clock.js';
+import { reportSpeed } from './lab/speed.js';
 import type { LabStep, StepError, Until } from './lab/stepping.js';
 import { sleptMs, stoodStillMs, watchdogMs } from './limits.js';
 import { messageId } from './messages/message-id.js';
@@ -225,13 +226,22 @@ export class Host {
   /** Scales the lab's time: 1 is real time, 1/40 forty times slower. Paused, no timer fires and no message is delivered. */
   setPace(pace: number, paused: boolean): void {
     const { pace: paceBefore, paused: wasPaused } = this.#clock;
-    if (pace !== paceBefore) this.#clock.setPace(pace);
-    if (paused !== wasPaused) this.#clock.setPaused(paused);
+    const isChanged = pace !== paceBefore || paused !== wasPaused;
+    if (isChanged) this.#changeSpeed(pace, paused);
     for (const run of this.#runs.keys()) this.#tracePace(run);
     if (paused !== wasPaused) this.#beginWatch();
-    // While the lab stands still, no Process takes a step.
-    if (paused || (pace === paceBefore && !wasPaused)) return;
+    if (!isChanged || paused) return;
     for (const run of this.#runs.values()) run.paceChanged();
+  }
+
+  /** The clock is stopped while the servers convert their deadlines, so that no time passes at a speed they have not been given yet. */
+  #changeSpeed(pace: number, paused: boolean): void {
+    // Sleep is not detected while the clock is stopped.
+    this.#noticeSleep();
+    this.#clock.setPaused(true);
+    this.#clock.setPace(pace);
+    for (const run of this.#runs.values()) reportSpeed(run, { pace, paused });
+    this.#clock.setPaused(paused);
   }
 
   /** Lets one thing happen in a run that is paused; null when it did. */

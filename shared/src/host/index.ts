@@ -14,6 +14,6 @@ export { LinkRequests } from './links/link-requests.js';
 export * from './ports.js';
 export { type InputLimits, type InputRecording, replay } from './record/input-recording.js';
 export { traceAtRealTime } from './record/trace-at-real-time.js';
-export { type CreateRun, createRun } from './run.js';
+export { type CreateRun, createRun, type Run } from './run.js';
 export type { Membership, RunSpec } from './run-spec.js';
 export type { RequestAnswer } from './user-requests.js';

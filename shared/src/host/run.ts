@@ -25,6 +25,7 @@ import { Instance } from './instance.js';
 import type { HeldSnapshot } from './instance-context.js';
 import { ClockFaults } from './lab/clock-faults.js';
 import { LabClock } from './lab/lab-clock.js';
+import { clockBoundOf, reportSpeed } from './lab/speed.js';
 import { type LabStep, MilestoneWatch, type StepError, type Until } from './lab/stepping.js';
 import { signaturesPerMessageMax, snapshotAbandonedMs } from './limits.js';
 import { FaultyLinks, type Touch } from './links/faulty-links.js';
@@ -146,6 +147,7 @@ export class Run {
     let waiting = instances.length;
     for (const instance of instances) {
       instance.start(() => {
+        reportSpeed(this, this.#context.clock);
         for (const peer of this.#peersUp) {
           if (!this.#links.separates(peer)) instance.dispatch({ type: 'peerUp', peer });
         }
@@ -272,6 +274,11 @@ export class Run {
     return this.#instances.get(clientInstance) ?? this.#instances.get(serverInstance);
   }
 
+  /** Returns the ids of the messages that `step` can deliver or drop next. */
+  waitingMessages(): readonly string[] {
+    return this.#arrivals.next();
+  }
+
   /** Lets one thing happen, whatever the clock says; null when it did. */
   step(step: LabStep): StepError | null {
     if (step.kind === 'fire') {
@@ -342,11 +349,11 @@ export class Run {
   }
 
   /**
-   * Nodes learn at slightly different moments that the lab goes on, or at another pace, so what was believed about time is void. Whose clock is wrong
-   * finds out nothing: else a class could not stop to ask what comes of its belief.
+   * Reports that the node resumed or changed speed, which ends a leader's lease. A clock that an injected fault has slowed beyond the protocol's
+   * drift bound is exempt: its lease is already unsafe, and a class must be able to pause and discuss the stale read before it happens.
    */
   paceChanged(): void {
-    if (!this.#clockFaults.areOn) this.clockJumped(0);
+    if (!this.#clockFaults.isSlowerThan(clockBoundOf(this.spec))) this.clockJumped(0);
   }
 
   clockJumped(byMs: number): void {

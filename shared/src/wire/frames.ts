@@ -5,9 +5,9 @@ import { WireError } from './wire-error.js';
 /**
  * The version of the lab's frames: their first byte. Nodes that would apply one entry differently must not share a run: since 2 replicas
  * judge paths by their bytes alone, since 3 a session is its opener's, since 4 no name in the log has
- * half a character, since 5 only its owner can write a client's entry below a reserved path.
+ * half a character, since 5 only its owner can write a client's entry below a reserved path, since 6 a leader announces its speed.
  */
-export const frameVersion = 5;
+export const frameVersion = 6;
 /** Above any message a protocol may make (1 MiB of entries), below what a link carries as one frame. */
 export const frameBytesMax = 2 * 1024 * 1024;
 /** Ids of runs and names of instances. */

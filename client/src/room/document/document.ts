@@ -1,4 +1,4 @@
-import { CounterSchema, type NodeId, protocolNames, type RunId } from '@quorate/shared/core';
+import { CounterSchema, type NodeId, protocolNames, type RunId, speedMin } from '@quorate/shared/core';
 import { faultSchema, strategies } from '@quorate/shared/faults';
 import { milestones } from '@quorate/shared/host';
 import { NameSchema, NodeIdSchema, RoomCodeSchema } from '@quorate/shared/wire';
@@ -9,7 +9,7 @@ import { RunIdSchema } from './run-id.js';
 import { HiddenWordSchema, hiddenWordsMax, WordsSchema } from './words.js';
 
 /** The slowest pace: one lab millisecond takes a second. */
-export const paceMin = 1 / 1000;
+export const paceMin = speedMin;
 /** Faults of one run at a time: each pair of nine voters in both directions, and some to spare. */
 export const faultsMax = 128;
 /** Voters of one run; where a broadcast reaches more tabs, they take part without a vote. */

@@ -1,4 +1,15 @@
-import type { ClockBound, NodeId, ReportRule } from '../../core/index.js';
+import * as v from 'valibot';
+import {
+  type ClockBound,
+  CounterSchema,
+  type DiskImage,
+  type NodeId,
+  type Reign,
+  type ReportRule,
+  speedMin,
+  type WritingStepOf,
+} from '../../core/index.js';
+import { type Durability, writeHardState } from './durability.js';
 import { readByLease } from './reads.js';
 
 export type LeaseOptions = {
@@ -81,15 +92,91 @@ export type Guard = { readonly holder: NodeId | null; readonly until: number };
 
 export const noGuard: Guard = { holder: null, until: 0 };
 
-type Granter = { guard: Guard; readonly options: LeaseOptions };
+/** The speed of a server's clock as a fraction of real time. `version` counts its changes, so that receivers can order them. */
+export type Speed = { readonly factor: number; readonly version: number };
 
-/** It has heard a leader. There is no message of its own: each answer to a leader grants the lease anew. */
-export function grantLease(server: Granter, now: number, holder: NodeId | null): void {
-  server.guard = { holder, until: now + server.options.electionTimeoutMinMs };
+/** The speed that the leader of `epoch` (a term or ballot) announced. */
+type LeaderSpeed = Speed & { readonly epoch: Reign };
+
+const initialSpeed: Speed = { factor: 1, version: 0 };
+
+export const speedSchema = v.strictObject({
+  factor: v.pipe(v.number(), v.minValue(speedMin), v.maxValue(1)),
+  version: CounterSchema,
+});
+
+const leaderSpeedSchema = v.strictObject({ ...speedSchema.entries, epoch: CounterSchema });
+
+export const leaderSpeedKey = 'leaderSpeed';
+
+/** The lease state of a server in any role. README.md explains why it is safe across speed changes and pauses. */
+export type LeaseState = {
+  guard: Guard;
+  speed: Speed;
+  isPaused: boolean;
+  /** The newest speed announced by a leader. Persistent, because grants outlive a restart. */
+  leaderSpeed: LeaderSpeed;
+};
+
+export function createLeaseState(): LeaseState {
+  return { guard: noGuard, speed: initialSpeed, isPaused: false, leaderSpeed: { ...initialSpeed, epoch: 0 } };
 }
 
-/** After a restart, or a sleep, it no longer knows until when it has let a leader believe in a lease: a whole one is waited out. */
-export function waitOutLease(server: Granter, now: number, holder: NodeId | null): void {
+type Server = LeaseState & { readonly options: LeaseOptions };
+type Step<Message> = WritingStepOf<Server & { readonly durability: Durability }, Message>;
+
+/** Returns whether a leader may serve a read locally. A paused leader may not: its lease expires in real time while its clock is stopped. */
+export function canReadByLease({ options, isPaused }: Server, lease: Lease, now: number): boolean {
+  return options.leaseReads && !isPaused && holdsLease(lease, now);
+}
+
+/** Returns the `speed` field of a message that renews a lease. It is omitted as long as the leader has only run in real time. */
+export function announceSpeed({ speed }: LeaseState): { readonly speed?: Speed } {
+  return speed.version === 0 ? {} : { speed };
+}
+
+/** Returns the length of a grant on this server's clock: a minimum election timeout at the leader's speed or its own, whichever is slower. */
+function grantMs({ options, speed, leaderSpeed }: Server): number {
+  return options.electionTimeoutMinMs * Math.max(1, speed.factor / leaderSpeed.factor);
+}
+
+/** Applies a change of this server's own speed. The same fraction of a running grant remains, so speeding up does not cut it short. */
+export function changeSpeed(server: Server, now: number, factor: number, isPaused: boolean): void {
+  const { guard, speed } = server;
+  server.isPaused = isPaused;
+  if (factor === speed.factor) return;
+  const remaining = (guard.until - now) / grantMs(server);
+  server.speed = { factor, version: speed.version + 1 };
+  if (remaining > 0) server.guard = { ...guard, until: now + remaining * grantMs(server) };
+}
+
+/**
+ * Records the speed in a message from the leader of `epoch`, unless a newer one is known. Call it before `grantLease`, and send the reply with
+ * `promise`, which waits for the write. A new leader calls it without a speed: all earlier leases have expired by then.
+ */
+export function recordLeaderSpeed<Message>(step: Step<Message>, epoch: Reign, speed = initialSpeed): void {
+  const { state } = step;
+  const known = state.leaderSpeed;
+  const isNewer = epoch === known.epoch ? speed.version > known.version : epoch > known.epoch;
+  if (!state.options.leaseReads || !isNewer) return;
+  state.leaderSpeed = { ...speed, epoch };
+  // A restarted server assumes real time, so a cluster that never slows down needs no write.
+  if (speed.factor < 1 || known.factor < 1) writeHardState(step, leaderSpeedKey, state.leaderSpeed);
+}
+
+/** Restores what `recordLeaderSpeed` wrote. Throws if the stored value is malformed. */
+export function recoverLeaderSpeed(server: LeaseState, { values }: DiskImage): void {
+  const stored = values[leaderSpeedKey];
+  if (stored !== undefined) server.leaderSpeed = v.parse(leaderSpeedSchema, stored);
+}
+
+/** Grants or renews a lease. There is no separate message for this: every reply to a leader is a grant. */
+export function grantLease(server: Server, now: number, holder: NodeId | null): void {
+  server.guard = { holder, until: now + grantMs(server) };
+}
+
+/** Waits out a whole grant after a restart or a sleep, when the server cannot know how much of its last one remains. */
+export function waitOutLease(server: Server, now: number, holder: NodeId | null): void {
   if (server.options.leaseReads) grantLease(server, now, holder);
 }
 

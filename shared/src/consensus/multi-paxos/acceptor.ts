@@ -1,6 +1,14 @@
 import { admitJump, type NodeId, nextInt, note, type Reign, record } from '../../core/index.js';
 import { answerAllRetry, tellLeader } from '../client/index.js';
-import { grantLease, lastIndex, ownerOf, promise, writeHardState } from '../log/index.js';
+import {
+  grantLease,
+  lastIndex,
+  ownerOf,
+  promise,
+  recordLeaderSpeed,
+  type Speed,
+  writeHardState,
+} from '../log/index.js';
 import { fetchMissing, learnAccepted } from './learner.js';
 import { isBound } from './lease.js';
 import { type Accept, type Heartbeat, type Prepare, type SlotProposal, sizeOf } from './messages.js';
@@ -91,13 +99,13 @@ export function onAccept(step: Step, from: NodeId, message: Accept): void {
 }
 
 export function onHeartbeat(step: Step, from: NodeId, message: Heartbeat): void {
-  const { ballot, round, chosenIndex } = message;
-  if (!followLeader(step, from, ballot, chosenIndex)) return;
+  const { ballot, round, chosenIndex, speed } = message;
+  if (!followLeader(step, from, ballot, chosenIndex, speed)) return;
   if (round > 0) promise(step, from, { type: 'heard', ballot, round });
 }
 
 /** Takes the word of a ballot's owner, unless it has promised a higher one. */
-function followLeader(step: Step, from: NodeId, ballot: Reign, chosenIndex: number): boolean {
+function followLeader(step: Step, from: NodeId, ballot: Reign, chosenIndex: number, speed?: Speed): boolean {
   const { state } = step;
   if (!isOwn(state, from, ballot)) return false;
   if (ballot < state.promised) {
@@ -107,6 +115,7 @@ function followLeader(step: Step, from: NodeId, ballot: Reign, chosenIndex: numb
   if (ballot > state.promised) raisePromise(step, ballot);
   if (from !== state.self) {
     if (state.leader !== from || state.role.name !== 'acceptor') stepDown(step, from);
+    recordLeaderSpeed(step, ballot, speed);
     grantLease(state, step.now, from);
     state.inVain = 0;
     resetElectionTimer(step);

@@ -20,7 +20,7 @@ import { lastIndex } from '../log/index.js';
 import type { MultiPaxosMessage, Proposal, SlotProposal, Value } from './messages.js';
 import type { MultiPaxosOptions } from './options.js';
 import { type RuleName, rules } from './rules.js';
-import { type MultiPaxosState, promisedKey, slotKey } from './state.js';
+import { isSlotKey, type MultiPaxosState, promisedKey, slotKey } from './state.js';
 
 type Memory = {
   readonly mirror: DiskMirror;
@@ -98,7 +98,7 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
   /** What an acceptor has on its disk it has accepted. */
   #countVotes(node: NodeId, written: readonly WrittenValue[]): Found | null {
     for (const { key, value } of written) {
-      if (key === promisedKey) continue;
+      if (!isSlotKey(key)) continue;
       const { slot, ballot, value: voted } = value as SlotProposal;
       if (slot <= this.#forgotten) continue;
       const found = this.#vote(node, slot, { ballot, value: voted });

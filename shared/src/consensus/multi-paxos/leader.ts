@@ -10,10 +10,11 @@ import {
   track,
 } from '../client/index.js';
 import {
+  announceSpeed,
   beginReads,
+  canReadByLease,
   endReads,
   extendLease,
-  holdsLease,
   lastIndex,
   leaseMs,
   queryByLease,
@@ -139,7 +140,13 @@ function learnOwn(step: Step, role: LeadingRole): void {
 
 function heartbeat(step: Step, { ballot }: LeadingRole, round: number): void {
   const { self, voters, log } = step.state;
-  const message = { type: 'heartbeat', ballot, chosenIndex: lastIndex(log), round } as const;
+  const message = {
+    type: 'heartbeat',
+    ballot,
+    chosenIndex: lastIndex(log),
+    round,
+    ...announceSpeed(step.state),
+  } as const;
   for (const voter of voters) if (voter !== self) send(step, voter, message);
 }
 
@@ -190,8 +197,8 @@ function hear({ state, now }: Step, { heard }: LeadingRole, from: NodeId, round:
 
 /** Reads wait for a round of heartbeats that begins after they came, unless a lease holds. */
 function takeReads(step: Step, role: LeadingRole, reads: readonly PendingRead[]): void {
-  const { options, log } = step.state;
-  if (options.leaseReads && holdsLease(role.lease, step.now) && knowsChosen(step, role))
+  const { log } = step.state;
+  if (canReadByLease(step.state, role.lease, step.now) && knowsChosen(step, role))
     return queryByLease(step, role, reads, lastIndex(log));
   role.waiting.push(...reads);
   startRound(step, role);

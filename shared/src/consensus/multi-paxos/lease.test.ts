@@ -121,6 +121,15 @@ describe('who has granted a lease', () => {
     expect(answerTo(a, 'c', 3)).toBe('promise');
   });
 
+  test('extends a running grant with every heartbeat', () => {
+    const a = new Server(leases);
+    a.hear('b', heartbeat(2));
+    a.nowMs += 100;
+    a.hear('b', heartbeat(2));
+    a.nowMs += 149;
+    expect(answerTo(a, 'c', 3)).toBe('refused');
+  });
+
   test('promises its holder a higher ballot at once', () => {
     const a = new Server(leases);
     a.hear('b', heartbeat(2));

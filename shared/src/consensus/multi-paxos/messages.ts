@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { CounterSchema, type Index, messageParser, type Reign } from '../../core/index.js';
 import { type ClientMessage, clientSchemas, commandSchema } from '../client/index.js';
+import { type Speed, speedSchema } from '../log/index.js';
 import { commandsMax } from './options.js';
 
 /** A change of the store, in its sessions' envelope; null for a no-op, which fills a gap. */
@@ -50,6 +51,8 @@ export type Heartbeat = {
   readonly ballot: Reign;
   readonly chosenIndex: Index;
   readonly round: number;
+  /** The speed of the leader's clock, which decides how long the receiver's lease grant lasts. Absent means real time. */
+  readonly speed?: Speed;
 };
 /** Still promises no higher ballot than this one. */
 export type Heard = { readonly type: 'heard'; readonly ballot: Reign; readonly round: number };
@@ -112,6 +115,7 @@ export const parseMessage = messageParser<MultiPaxosMessage>('Multi-Paxos', {
     ballot: place,
     chosenIndex: number,
     round: number,
+    speed: v.exactOptional(speedSchema),
   }),
   heard: v.strictObject({ type: v.literal('heard'), ballot: place, round: number }),
   fetch: v.strictObject({ type: v.literal('fetch'), from: place }),

@@ -7,7 +7,7 @@ import {
   unreachable,
 } from '../../core/index.js';
 import { answerExecuted, answerQueried, mayAsk } from '../client/index.js';
-import { endLease, markDurable, noteApplied, waitOutLease } from '../log/index.js';
+import { changeSpeed, endLease, markDurable, noteApplied, waitOutLease } from '../log/index.js';
 import { onAccept, onHeartbeat, onPrepare, resetElectionTimer } from './acceptor.js';
 import { onAccepted, onClientRequests, onHeard, onHeartbeatTimeout } from './leader.js';
 import {
@@ -67,8 +67,10 @@ function handle(step: Step, event: ProcessEvent<MultiPaxosMessage>): void {
       return;
     case 'peerDown':
       return forgetHolder(step, event.peer);
+    case 'speedChanged':
+      return changeSpeed(state, event.now, event.speed, event.isPaused);
     case 'clockJumped':
-      return onClockJumped(step);
+      return onClockJumped(step, event.byMs);
     case 'snapshotTaken':
       return onSnapshotTaken(step);
     case 'snapshotInstalled':
@@ -85,11 +87,11 @@ function handle(step: Step, event: ProcessEvent<MultiPaxosMessage>): void {
   }
 }
 
-/** Whatever was believed about time is void: a lease ends, and who granted one waits for a whole one anew. */
-function onClockJumped(step: Step): void {
+/** The node slept, or (0 ms) resumed or changed speed. A leader ends its lease; an acceptor gives the leader another election timeout. */
+function onClockJumped(step: Step, byMs: number): void {
   const { state, now } = step;
   const { role, guard, options } = state;
-  waitOutLease(state, now, guard.holder);
+  if (byMs > 0) waitOutLease(state, now, guard.holder);
   if (role.name === 'leading') endLease(role.lease);
   else if (options.leaseReads) resetElectionTimer(step);
 }

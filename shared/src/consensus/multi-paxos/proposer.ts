@@ -1,5 +1,13 @@
 import { admitJump, type Index, majority, type NodeId, note } from '../../core/index.js';
-import { ballotAbove, createLease, createRequests, lastIndex, noGuard, promise } from '../log/index.js';
+import {
+  ballotAbove,
+  createLease,
+  createRequests,
+  lastIndex,
+  noGuard,
+  promise,
+  recordLeaderSpeed,
+} from '../log/index.js';
 import { raisePromise, resetElectionTimer, stepDown } from './acceptor.js';
 import { beginLeading } from './leader.js';
 import { fetchMissing } from './learner.js';
@@ -87,6 +95,7 @@ export function leadIfPromised(step: Step, role: PreparingRole): void {
   state.role = leading;
   state.inVain = 0;
   state.leader = state.self;
+  recordLeaderSpeed(step, role.ballot);
   step.effects.push({ type: 'cancelTimer', timer: electionTimer });
   note(step, 'ballot-won', { ballot: role.ballot });
   beginLeading(

@@ -1,6 +1,6 @@
 import type { Protocol, Senders } from '../../core/index.js';
 import { type ClientState, clientSenders, leaderClient } from '../client/index.js';
-import { holdsLease, leaseBound, readByLease } from '../log/index.js';
+import { canReadByLease, leaseBound, readByLease } from '../log/index.js';
 import { describe } from './describe.js';
 import { facts } from './facts.js';
 import { forgery } from './forge.js';
@@ -51,8 +51,7 @@ export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessag
   rules: {
     ...facts.rules,
     createChecker: (voters, options) => new MultiPaxosChecker(voters, options),
-    holdsLease: ({ role, options }, now) =>
-      options.leaseReads && role.name === 'leading' && holdsLease(role.lease, now),
+    holdsLease: (state, now) => state.role.name === 'leading' && canReadByLease(state, state.role.lease, now),
     provingNotes: [readByLease],
   },
 };

@@ -1,6 +1,13 @@
 import * as v from 'valibot';
 import { CounterSchema, type DiskImage } from '../../core/index.js';
-import { appendEntry, lastIndex, resetTo, restoreEntries, startAt } from '../log/index.js';
+import {
+  appendEntry,
+  lastIndex,
+  recoverLeaderSpeed,
+  resetTo,
+  restoreEntries,
+  startAt,
+} from '../log/index.js';
 import { entrySize } from './learner.js';
 import { proposalSchema, slotProposalSchema } from './messages.js';
 import { type MultiPaxosState, promisedKey, slotKey } from './state.js';
@@ -18,6 +25,7 @@ const metaSchema = v.strictObject({
 export function recover(state: MultiPaxosState, disk: DiskImage): void {
   const { log, options } = state;
   state.promised = v.parse(CounterSchema, disk.values[promisedKey] ?? 0);
+  recoverLeaderSpeed(state, disk);
   if (disk.snapshot !== null) {
     const { index } = disk.snapshot;
     const meta = v.parse(metaSchema, disk.snapshot.meta);

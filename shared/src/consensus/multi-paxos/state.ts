@@ -13,12 +13,12 @@ import {
   type Applying,
   createApplying,
   createDurability,
+  createLeaseState,
   createLog,
   type Durability,
-  type Guard,
   type Lease,
+  type LeaseState,
   type Log,
-  noGuard,
   type Requests,
 } from '../log/index.js';
 import type { MultiPaxosMessage, Promised, Proposal, SlotProposal, Value } from './messages.js';
@@ -69,6 +69,7 @@ export type SnapshotMeta = {
 
 /** Plain data. */
 export type MultiPaxosState = JumpGuard &
+  LeaseState &
   Applying<SnapshotMeta> & {
     readonly self: NodeId;
     readonly voters: readonly NodeId[];
@@ -85,8 +86,6 @@ export type MultiPaxosState = JumpGuard &
     inVain: number;
     /** Who leads, as far as this server knows. */
     leader: NodeId | null;
-    /** Whom it has heard leading, and until when it therefore helps nobody else to lead: a granter's half of a lease. */
-    guard: Guard;
     /** When it last asked somebody for what it lacks; null once it has been answered. */
     fetchedAt: number | null;
     /** Learners to whom the host is sending a snapshot. */
@@ -135,7 +134,7 @@ export function createState({
     role: { name: 'acceptor' },
     inVain: 0,
     leader: null,
-    guard: noGuard,
+    ...createLeaseState(),
     fetchedAt: null,
     transfers: [],
     durability: createDurability(),

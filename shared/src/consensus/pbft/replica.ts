@@ -88,6 +88,7 @@ function handle(step: Step, event: ProcessEvent<PbftMessage>): void {
     case 'indicated':
     case 'peerDown':
     case 'connectFailed':
+    case 'speedChanged':
     case 'clockJumped':
       return;
   }

@@ -1,6 +1,6 @@
 import { assert, type Index, type NodeId, note, type Reign } from '../../core/index.js';
 import { tellLeader } from '../client/index.js';
-import { grantLease, promise } from '../log/index.js';
+import { grantLease, promise, recordLeaderSpeed, type Speed } from '../log/index.js';
 import * as logs from './log.js';
 import type { AppendEntries, AppendEntriesRejected } from './messages.js';
 import { answerHanding, dismissAll } from './requests.js';
@@ -54,7 +54,7 @@ export function stepDown(step: Step, reason: 'no-quorum' | 'clock-jumped' | 'rem
  * A message of the current term's leader: candidates return to being followers (5.2), and the election timer starts anew.
  * Answers false when this node leads that term itself, which only a liar can bring about.
  */
-export function hearLeader(step: Step, from: NodeId): boolean {
+export function hearLeader(step: Step, from: NodeId, speed?: Speed): boolean {
   const { state } = step;
   if (state.role.name === 'leader') {
     note(step, 'second-leader', { from, term: state.currentTerm });
@@ -62,6 +62,7 @@ export function hearLeader(step: Step, from: NodeId): boolean {
   }
   becomeFollower(step, from);
   answerHanding(step);
+  recordLeaderSpeed(step, state.currentTerm, speed);
   grantLease(state, step.now, null);
   resetElectionTimer(step);
   return true;
@@ -70,7 +71,7 @@ export function hearLeader(step: Step, from: NodeId): boolean {
 /** AppendEntries, receiver's side (Figure 2). */
 export function onAppendEntries(step: Step, from: NodeId, message: AppendEntries): void {
   const { state } = step;
-  if (!hearLeader(step, from)) return;
+  if (!hearLeader(step, from, message.speed)) return;
   const { prevLogIndex, entries, leaderCommit, round } = message;
   const conflict = state.installing === null ? conflictAt(step, message) : afterEnd(step);
   if (conflict !== null) {

@@ -7,7 +7,7 @@ import {
   tellLeader,
   track,
 } from '../client/index.js';
-import { createLease, createRequests, timeRound } from '../log/index.js';
+import { createLease, createRequests, recordLeaderSpeed, timeRound } from '../log/index.js';
 import { isQuorum, reachedByQuorum, votersOf } from './configuration.js';
 import { stepDown } from './follower.js';
 import * as logs from './log.js';
@@ -49,6 +49,7 @@ export function becomeLeader(step: Step): void {
   };
   state.role = leader;
   state.leader = self;
+  recordLeaderSpeed(step, term);
   tellLeader(step);
   answerHanding(step);
   step.effects.push({ type: 'cancelTimer', timer: electionTimer });

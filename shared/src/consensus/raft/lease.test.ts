@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { emptyDisk, type Reign } from '../../core/index.js';
 import { leaseBound } from '../log/index.js';
 import type { RaftMessage, RequestVote } from './messages.js';
+import { salvage } from './salvage.js';
 import type { RaftState } from './state.js';
 import { deliver, lead, notes, nowMs, persisted, sent, server, step, timeout } from './testing/index.js';
 
@@ -193,6 +194,13 @@ describe('a voter that has heard a leader helps nobody within the minimum electi
   });
 });
 
+it('does not echo the round of a stale term, which a re-elected leader would count as a grant in its new term', () => {
+  const state = server({ currentTerm: 3, voters: ['a', 'b', 'c'] }, leases);
+  expect(sent(deliver(state, 'b', { ...heartbeat, round: 50 }))).toMatchObject([
+    { to: 'b', message: { type: 'appendEntriesResponse', term: 3, round: 0 } },
+  ]);
+});
+
 describe('a machine that slept while its clock stood still', () => {
   it('holds no lease any more: its reads are sent to whoever leads by now', () => {
     const state = leading();
@@ -236,6 +244,16 @@ describe('a lease is waited out', () => {
     expect(state.votedFor).toBe('b');
   });
 
+  it("at the old leader's speed after unsafe recovery", () => {
+    const values = { leaderSpeed: { epoch: 1, factor: 1 / 20, version: 1 } };
+    const state = server({ voters: ['a'] }, leases);
+    step(state, { type: 'start', now: nowMs, disk: salvage({ ...emptyDisk, values }, 'a').image });
+    timeout(state, 'election', nowMs + 2_999);
+    expect(state.role.name).toBe('follower');
+    timeout(state, 'election', nowMs + 3_000);
+    expect(state.role.name).toBe('candidate');
+  });
+
   it('by nobody where there are no leases', () => {
     const state = voter({});
     deliver(state, 'b', vote(5), nowMs + 1);
@@ -248,17 +266,16 @@ describe('a lease is waited out', () => {
     expect(state.votedFor).toBe('b');
   });
 
-  it('after a change of pace and after a sleep, from then on, and its own election waits too', () => {
-    for (const byMs of [0, 60_000]) {
-      const state = voter();
-      deliver(state, 'b', heartbeat, nowMs + 100);
-      const effects = step(state, { type: 'clockJumped', now: nowMs + 200, byMs });
-      expect(effects).toContainEqual({ type: 'setTimer', timer: 'election', afterMs: 150 });
-      deliver(state, 'c', vote(5), nowMs + 349);
-      expect(state.currentTerm).toBe(1);
-      deliver(state, 'c', vote(5), nowMs + 350);
-      persisted(state, state.durability.lastWrite);
-      expect(state.votedFor).toBe('c');
-    }
+  it('after a sleep, from then on, and its own election waits too', () => {
+    const byMs = 60_000;
+    const state = voter();
+    deliver(state, 'b', heartbeat, nowMs + 100);
+    const effects = step(state, { type: 'clockJumped', now: nowMs + 200, byMs });
+    expect(effects).toContainEqual({ type: 'setTimer', timer: 'election', afterMs: 150 });
+    deliver(state, 'c', vote(5), nowMs + 349);
+    expect(state.currentTerm).toBe(1);
+    deliver(state, 'c', vote(5), nowMs + 350);
+    persisted(state, state.durability.lastWrite);
+    expect(state.votedFor).toBe('c');
   });
 });

@@ -8,6 +8,7 @@ import {
   nodesSchema,
   votersSchema,
 } from '../client/index.js';
+import { type Speed, speedSchema } from '../log/index.js';
 import type { ConfigurationAt } from './configuration.js';
 import type { LogEntry } from './log.js';
 
@@ -51,6 +52,8 @@ export type AppendEntries = {
   readonly entries: readonly LogEntry[];
   readonly leaderCommit: Index;
   readonly round: number;
+  /** The speed of the leader's clock, which decides how long the receiver's lease grant lasts. Absent means real time. */
+  readonly speed?: Speed;
 };
 export type AppendEntriesAccepted = {
   readonly type: 'appendEntriesResponse';
@@ -155,6 +158,7 @@ export const parseMessage = messageParser<RaftMessage>('Raft', {
       entries: v.pipe(v.array(logEntrySchema), v.maxLength(entriesMax)),
       leaderCommit: whole,
       round: whole,
+      speed: v.exactOptional(speedSchema),
     }),
     v.check(({ term, entries }) => entries.every((entry) => entry.term <= term), futureTerm),
   ),

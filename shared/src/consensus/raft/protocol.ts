@@ -1,6 +1,6 @@
 import type { Protocol, Senders } from '../../core/index.js';
 import { type ClientState, clientSenders, leaderClient } from '../client/index.js';
-import { holdsLease, leaseBound, readByLease } from '../log/index.js';
+import { canReadByLease, leaseBound, readByLease } from '../log/index.js';
 import { describe } from './describe.js';
 import { drawOptions } from './draw-options.js';
 import { facts } from './facts.js';
@@ -62,8 +62,7 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
   rules: {
     ...facts.rules,
     createChecker: (voters) => new RaftChecker(voters),
-    holdsLease: ({ role, options }, now) =>
-      options.leaseReads && role.name === 'leader' && holdsLease(role.lease, now),
+    holdsLease: (state, now) => state.role.name === 'leader' && canReadByLease(state, state.role.lease, now),
     // One vote a term, at most one leader in it, and nothing old.
     provingNotes: ['vote-granted', 'second-leader', readByLease],
   },

@@ -8,7 +8,7 @@ import {
   type WriteId,
 } from '../../core/index.js';
 import { answerExecuted, answerQueried, answerRetry, type ClientRequests, mayAsk } from '../client/index.js';
-import { endLease, markDurable, noteApplied, promise, waitOutLease } from '../log/index.js';
+import { changeSpeed, endLease, markDurable, noteApplied, promise, waitOutLease } from '../log/index.js';
 import { votersOf } from './configuration.js';
 import { onControlRequest, passesOnTo, tellServers } from './control.js';
 import {
@@ -96,6 +96,8 @@ function handle(step: Step, event: ProcessEvent<RaftMessage>): void {
     case 'snapshotSent':
       if (role.name === 'leader' && follows(role, event.to)) onSnapshotSent(step, role, event.to, event.ok);
       return;
+    case 'speedChanged':
+      return changeSpeed(state, event.now, event.speed, event.isPaused);
     case 'clockJumped':
       return onClockJumped(step, event.byMs);
     // Requests come through the client Process; suspicions and failed connections tell Raft nothing that its timers don't.
@@ -110,17 +112,15 @@ function handle(step: Step, event: ProcessEvent<RaftMessage>): void {
 }
 
 /**
- * 0 ms is a change of pace, which nodes learn of at slightly different moments: all timers stretch with the clock that they
- * run on, but leases end at once, and those who granted one wait for a whole one anew.
+ * 0 ms means that the node resumed or changed speed. A leader ends its lease. A follower restarts its election timer, because the leader may
+ * apply the same change a little later.
  */
 function onClockJumped(step: Step, byMs: number): void {
-  const { state, now } = step;
-  const { role, options } = state;
+  const { role, options } = step.state;
   if (byMs > 0) {
     if (role.name === 'leader') stepDown(step, 'clock-jumped');
     return forgetLeader(step);
   }
-  waitOutLease(state, now, null);
   if (role.name === 'leader') endLease(role.lease);
   else if (options.leaseReads) resetElectionTimer(step);
 }
@@ -216,14 +216,15 @@ function onStaleTerm(step: Step, from: NodeId, message: ServerMessage): void {
     case 'requestVote':
       return promise(step, from, { type: 'requestVoteResponse', term, voteGranted: false });
     case 'appendEntries': {
-      const { prevLogIndex, round } = message;
+      const { prevLogIndex } = message;
       const conflict = { conflictTerm: null, conflictIndex: log.offset + 1 };
       const rejection = {
         type: 'appendEntriesResponse',
         success: false,
         prevLogIndex,
         ...conflict,
-        round,
+        // The sender may lead this term by now, and would count an old round as a reply to its current one.
+        round: 0,
       } as const;
       return promise(step, from, { ...rejection, term });
     }

@@ -1,9 +1,9 @@
 import type { PendingRead } from '../client/index.js';
 import {
   beginReads,
+  canReadByLease,
   endReads,
   extendLease,
-  holdsLease,
   leaseMs,
   queryByLease,
   timeRound,
@@ -17,7 +17,7 @@ import type { Step } from './step.js';
 
 /** Takes reads; they wait for a round of their own that begins after they came (dissertation 6.4), unless a lease holds. */
 export function addReads(step: Step, leader: LeaderRole, reads: readonly PendingRead[]): void {
-  if (step.state.options.leaseReads && holdsLease(leader.lease, step.now) && knowsCommitted(step.state)) {
+  if (canReadByLease(step.state, leader.lease, step.now) && knowsCommitted(step.state)) {
     return queryByLease(step, leader, reads, step.state.commitIndex);
   }
   leader.waiting.push(...reads);

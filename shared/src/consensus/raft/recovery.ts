@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { DiskImage, Index, NodeId, Reign } from '../../core/index.js';
-import { restoreEntries, startAt } from '../log/index.js';
+import { recoverLeaderSpeed, restoreEntries, startAt } from '../log/index.js';
 import { enterConfiguration, startFrom } from './configuration-history.js';
 import * as logs from './log.js';
 import { configurationAtSchema, logEntrySchema } from './messages.js';
@@ -48,6 +48,7 @@ export function recover(state: RaftState, disk: DiskImage): void {
   const { hardState, snapshot, log } = readDisk(disk);
   state.currentTerm = hardState.currentTerm;
   state.votedFor = hardState.votedFor;
+  recoverLeaderSpeed(state, disk);
   if (snapshot !== null) {
     startAt(state, snapshot);
     startFrom(state, snapshot.meta.configuration, snapshot.index, false);

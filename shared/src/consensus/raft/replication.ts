@@ -1,4 +1,5 @@
 import { assert, type Index, type NodeId } from '../../core/index.js';
+import { announceSpeed } from '../log/index.js';
 import { othersOf } from './configuration.js';
 import * as logs from './log.js';
 import type { AppendEntriesRejected } from './messages.js';
@@ -114,6 +115,7 @@ function sendAppend(
     entries,
     leaderCommit,
     round: leader.round,
+    ...announceSpeed(state),
   });
 }
 

@@ -1,5 +1,6 @@
 import type { DiskImage, NodeId, Salvaged } from '../../core/index.js';
 import { firstConfiguration } from '../client/index.js';
+import { leaderSpeedKey } from '../log/index.js';
 import { configurationOf } from './configuration.js';
 import * as logs from './log.js';
 import { readDisk } from './recovery.js';
@@ -20,8 +21,13 @@ export function salvage(disk: DiskImage, self: NodeId): Salvaged {
   const alone = { ...firstConfiguration, configuration: configurationOf([self]) };
   const meta: SnapshotMeta | null = snapshot === null ? null : { ...snapshot.meta, configuration: alone };
   const currentTerm = Math.max(hardState.currentTerm, logs.lastTerm(log));
+  // The old leader may have missed the recovery, so the new run waits out the lease that this server granted to it.
+  const leaderSpeed = disk.values[leaderSpeedKey];
   const image: DiskImage = {
-    values: { [hardStateKey]: { currentTerm, votedFor: null } },
+    values: {
+      [hardStateKey]: { currentTerm, votedFor: null },
+      ...(leaderSpeed === undefined ? {} : { [leaderSpeedKey]: leaderSpeed }),
+    },
     log: log.entries.map((entry, i) => ({
       index: log.offset + 1 + i,
       value: entry.kind === 'configuration' ? { term: entry.term, kind: 'noop' } : entry,

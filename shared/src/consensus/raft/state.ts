@@ -14,10 +14,10 @@ import {
   type Applying,
   createApplying,
   createDurability,
+  createLeaseState,
   type Durability,
-  type Guard,
   type Lease,
-  noGuard,
+  type LeaseState,
   type Requests,
 } from '../log/index.js';
 import { type Configuration, type ConfigurationAt, configurationOf } from './configuration.js';
@@ -121,6 +121,7 @@ export type SnapshotMeta = {
 
 /** Figure 2's state, and what an implementation needs beside it. Plain data. */
 export type RaftState = JumpGuard &
+  LeaseState &
   Applying<SnapshotMeta> & {
     readonly self: NodeId;
     readonly options: RaftOptions;
@@ -135,8 +136,6 @@ export type RaftState = JumpGuard &
     leader: NodeId | null;
     /** The transfer that this node had begun as a leader: who asked for it is answered once it is known who leads. */
     handing: Pick<Transfer, 'to' | 'askers'> | null;
-    /** It has heard a leader, or may have, and helps nobody to lead for some time: not even that leader, should it begin anew. */
-    guard: Guard;
     readonly durability: Durability;
     nextQuery: number;
   };
@@ -157,7 +156,7 @@ export function createState(init: ProcessInit<RaftOptions>): RaftState {
     ...createApplying(),
     role: { name: 'follower' },
     leader: null,
-    guard: noGuard,
+    ...createLeaseState(),
     durability: createDurability(),
     handing: null,
     nextQuery: 1,

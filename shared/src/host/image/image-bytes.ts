@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { decodeValue, encodeValue, WireError } from '../../wire/index.js';
 
 /** Rises with every change of what an image holds, the states of Processes among it. */
-const version = 1;
+const version = 2;
 /** A store and its last snapshot may take so much, and a log so many entries. */
 const limits = { stringBytesMax: 1024 * 1024, binaryBytesMax: 64 * 1024 * 1024, itemsMax: 1_000_000 };
 

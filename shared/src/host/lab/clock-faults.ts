@@ -1,4 +1,4 @@
-import type { NodeId } from '../../core/index.js';
+import type { ClockBound, NodeId } from '../../core/index.js';
 import { anyNode, type FaultEntry } from '../../faults/index.js';
 import type { LabClock } from './lab-clock.js';
 
@@ -18,9 +18,9 @@ export class ClockFaults {
     this.#clock = clock;
   }
 
-  /** The clock goes at another rate than it should. */
-  get areOn(): boolean {
-    return this.#rate !== 1;
+  /** Returns whether the faults make this clock lag behind a correct one by more than `bound` allows. */
+  isSlowerThan(bound: ClockBound | null): boolean {
+    return bound !== null && this.#rate < 1 / (1 + bound.driftPercent / 100);
   }
 
   image(): ClockFaultsImage {

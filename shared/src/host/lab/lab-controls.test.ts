@@ -415,12 +415,26 @@ describe('a node’s own clock', () => {
     expect(lab.node(1).seen('clockJumped')).toEqual([]);
   });
 
-  it('goes on as wrong as before after a pause, of which the others are told', () => {
-    const lab = new Lab({ nodes: 2 }).start();
-    setAll(lab, { kind: 'clock', node: 'n1', rate: 0.5 });
-    pace(lab, 1, true);
-    pace(lab, 1, false);
-    expect(lab.nodes.map((node) => node.seen('clockJumped').length)).toEqual([0, 1]);
+  it('hides a resume only from a server with leases whose clock is slower than the drift bound', () => {
+    const protocol = findProtocol('raft');
+    if (protocol === null) throw new Error('raft is not in the registry');
+    const resumesSeen = (leaseReads: boolean): number[] => {
+      const lab = new Lab({ nodes: 3 });
+      for (const node of lab.nodes) {
+        node.boot();
+        lab.startRun(node, {
+          protocol,
+          options: protocol.parseOptions({ leaseReads, clockDriftPercent: 100 }),
+        });
+      }
+      lab.run(20);
+      setAll(lab, { kind: 'clock', node: 'n1', rate: 0.49 }, { kind: 'clock', node: 'n2', rate: 0.5 });
+      pace(lab, 1, true);
+      pace(lab, 1, false);
+      return lab.nodes.map((node) => node.seen('clockJumped').length);
+    };
+    expect(resumesSeen(true)).toEqual([0, 1, 1]);
+    expect(resumesSeen(false)).toEqual([1, 1, 1]);
   });
 
   it('is moved once by each fault, and not back when that is ended; set back it stands still', () => {

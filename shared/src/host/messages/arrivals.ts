@@ -125,6 +125,11 @@ export class Arrivals {
     return this.#inboxes.get(name)?.add(from, arrived, 0, afterMs, signing.check(message)) ?? false;
   }
 
+  /** Returns the id of each sender's next message in each inbox. */
+  next(): readonly string[] {
+    return [...this.#inboxes.values()].flatMap((inbox) => inbox.next().flatMap(({ id }) => id ?? []));
+  }
+
   /** Delivers one message now, or loses it, whatever the clock says; null when it did. */
   settle(message: string, isLost: boolean): StepError | null {
     const { host, lost } = this.#context;

@@ -127,6 +127,11 @@ export class Inbox<Item> {
     return 'nothing-waits';
   }
 
+  /** Returns the item that is next in line from each sender. */
+  next(): readonly Item[] {
+    return [...this.#peers.values()].flatMap((queue) => nextOf(queue)?.item ?? []);
+  }
+
   /** Those from whom something waits. */
   senders(): readonly NodeId[] {
     return [...this.#peers.keys()];
