@@ -1,3 +1,4 @@
+import { leaseControls } from './lease-controls.js';
 import type { Mutant, MutantList } from './mutant.js';
 
 const acceptor = 'consensus/multi-paxos/acceptor';
@@ -326,6 +327,21 @@ const reads: readonly Mutant[] = [
     seedsMax: 3000,
     foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
   },
+  {
+    name: 'grant-not-renewed',
+    breaks: 'Every reply to the leader extends a running grant.',
+    edits: [
+      {
+        file: 'consensus/multi-paxos/acceptor',
+        find: 'grantLease(state, step.now, from);',
+        replace: 'if (step.now >= state.guard.until) grantLease(state, step.now, from);',
+      },
+    ],
+    nodes: 3,
+    seedsMax: 3000,
+    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+  },
+  ...leaseControls,
   {
     name: 'lease-kept-asleep',
     breaks: 'A holder whose clock stood still has no lease any more.',

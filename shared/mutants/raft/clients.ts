@@ -1,3 +1,4 @@
+import { leaseControls } from '../lease-controls.js';
 import type { Mutant } from '../mutant.js';
 
 const reads = 'consensus/raft/reads';
@@ -76,6 +77,7 @@ export const clients: readonly Mutant[] = [
     seedsMax: 340,
     foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
   },
+  ...leaseControls,
   {
     name: 'duplicate-applied-again',
     breaks:

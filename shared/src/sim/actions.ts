@@ -56,6 +56,15 @@ export type FaultDeed =
       readonly forMs: number;
       readonly offlineMs: number;
     }
+  /** A command to all nodes, reverted after `forMs`. `seed` decides which nodes receive each of the two late or never; see `Controls`. */
+  | {
+      readonly type: 'control';
+      readonly command: 'speed' | 'pause' | 'stop';
+      /** The fraction of real time that a `speed` command sets. */
+      readonly speed: number;
+      readonly forMs: number;
+      readonly seed: number;
+    }
   /** The node and its disk are gone. It never comes back: with amnesia it must not. */
   | { readonly type: 'lose-disk'; readonly node: NodeId }
   /** The node crashes and is not started again. */
@@ -100,6 +109,10 @@ function deedText(deed: FaultDeed): string {
     case 'pause':
     case 'freeze':
       return `${deed.type} ${deed.node} for ${ms(deed.forMs)}`;
+    case 'control': {
+      const command = deed.command === 'speed' ? `set the speed to ${deed.speed}` : `${deed.command} the run`;
+      return `${command} for ${ms(deed.forMs)}; some nodes may miss it`;
+    }
     case 'lose-disk':
       return `lose the disk of ${deed.node} for good`;
     case 'leave-down':

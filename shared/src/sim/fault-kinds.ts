@@ -14,6 +14,7 @@ export const actionKinds = [
   'throttling',
   'freezing',
   'sleeping',
+  'controls',
   'lulls',
 ] as const;
 /** Faults that nothing heals: the nodes they hit are gone for good, and counted in the fault budget. */

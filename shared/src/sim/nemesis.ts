@@ -1,6 +1,7 @@
 import type { NodeId } from '../core/index.js';
 import { encodeOperation } from '../store/index.js';
 import type { FaultAction, FaultDeed } from './actions.js';
+import { Controls } from './controls.js';
 import type { VirtualNode } from './node.js';
 import type { LinkName } from './partitions.js';
 import { simulatedRun, type World } from './world.js';
@@ -23,6 +24,7 @@ export class Nemesis {
   readonly #world: World;
   readonly #actions: readonly FaultAction[];
   readonly #beginLull: BeginLull;
+  readonly #controls: Controls;
   #next = 0;
   #active = true;
   /** When the lull under way began; null for none. */
@@ -37,6 +39,11 @@ export class Nemesis {
     this.#world = world;
     this.#actions = actions;
     this.#beginLull = beginLull;
+    this.#controls = new Controls({
+      world,
+      later: (afterMs, callback) => this.#later(afterMs, callback),
+      isolate: (node, forMs) => this.#cut(this.#linksOf(node), forMs),
+    });
     this.#waitForNext();
   }
 
@@ -49,6 +56,8 @@ export class Nemesis {
     const { scheduler } = this.#world;
     if (this.isLull || !this.#beginLull(seed, () => this.#goOn())) return;
     this.#lullAtMs = scheduler.nowMs;
+    // A slow leader outside the stable set would hold back the nodes inside it.
+    this.#controls.reset();
   }
 
   #goOn(): void {
@@ -60,6 +69,7 @@ export class Nemesis {
   /** No more faults: what is cut is mended, who stands still goes on, who is down and not gone for good comes back. */
   stop(): void {
     this.#active = false;
+    this.#controls.reset();
     this.#world.heal();
   }
 
@@ -98,6 +108,8 @@ export class Nemesis {
         return this.#later(deed.forMs, () => network.unclog(deed.from, deed.to));
       case 'sleep':
         return this.#sleep(deed.node === null ? leader : this.#world.node(deed.node), deed);
+      case 'control':
+        return this.#controls.operate(deed);
       case 'lull':
         return this.lull(deed.seed);
       default:

@@ -18,9 +18,11 @@ import {
   type HostOptions,
   imageOf,
   type LabClock,
+  type LabStep,
   LinkRequests,
   type Network,
   type RequestAnswer,
+  type Run,
   type RunSpec,
   readImage,
   restoreHost,
@@ -91,6 +93,10 @@ export class VirtualNode {
   #gone = false;
   #stalledUntilMs = 0;
   #pausedUntilMs = 0;
+  /** Whether `pause` has paused this incarnation. */
+  #isPausedAlone = false;
+  /** What the run's controls last set here. It outlives a crash, as it does in a tab. */
+  #controls = { speed: 1, isPaused: false };
   #clockRate = 1;
   #clockOffsetMs = 0;
   #driftsUntilMs = 0;
@@ -137,6 +143,8 @@ export class VirtualNode {
     this.#life += 1;
     const host = new Host({ self: id, life: this.#life, ...this.#hostOptions() });
     this.#host = host;
+    this.#isPausedAlone = false;
+    host.setPace(this.#controls.speed, this.#controls.isPaused);
     const runSpec = spec(id);
     host.startRun(runSpec);
     this.#clock = host.run(runSpec.run)?.clock;
@@ -278,6 +286,21 @@ export class VirtualNode {
     });
   }
 
+  /** Applies the run's speed and pause controls, now and after a restart. */
+  setSpeed(speed: number, isPaused: boolean): void {
+    this.#controls = { speed, isPaused };
+    this.machine.turn(() => this.#host?.setPace(speed, isPaused || this.#isPausedAlone));
+  }
+
+  /** Takes the manual step that `choose` returns, if the controls have paused this node. Checkpoints use `pause`, which allows no steps. */
+  step(id: string, choose: (run: Run) => LabStep | null): void {
+    this.machine.turn(() => {
+      const run = this.#isPausedAlone ? undefined : this.#host?.run(id);
+      const step = run === undefined ? null : choose(run);
+      if (step !== null) this.#host?.step(id, step);
+    });
+  }
+
   /** The clock runs at `rate` until `untilMs` of the world's time; lives that begin meanwhile begin `offsetMs` ahead. */
   driftClock(rate: number, offsetMs: number, untilMs: number): void {
     this.#clockRate = rate;
@@ -350,7 +373,9 @@ export class VirtualNode {
   /** A frozen tab hears of it when it thaws. */
   #setPaused(paused: boolean): void {
     this.machine.turn(() => {
-      if (this.#host !== null && this.#host.paused !== paused) this.#host.setPace(1, paused);
+      if (this.#isPausedAlone === paused) return;
+      this.#isPausedAlone = paused;
+      this.#host?.setPace(this.#controls.speed, paused || this.#controls.isPaused);
     });
   }
 

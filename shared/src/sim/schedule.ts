@@ -152,6 +152,18 @@ const habits: { readonly [kind in ActionKind]: Habit } = {
       offlineMs: acrossMagnitudes(random, 100, 4_000),
     }),
   },
+  controls: {
+    chance: 0.4,
+    everyMs: [1_000, 5_000],
+    draw: (random) => ({
+      type: 'control',
+      command: pick(random, ['speed', 'speed', 'speed', 'speed', 'pause', 'pause', 'stop'] as const),
+      // Failover may take an election timeout at the slowest speed, which has to fit into the deadlines for progress.
+      speed: pick(random, [1 / 2, 1 / 4, 1 / 10]),
+      forMs: between(random, 100, 3_000),
+      seed: nextUint32(random),
+    }),
+  },
   lulls: {
     chance: 0.4,
     everyMs: [2_000, 10_000],
@@ -190,7 +202,7 @@ function drawActions(seed: number, kind: ActionKind, nodes: readonly NodeId[], s
   const { chance, everyMs, draw } = habits[kind];
   const random = seedRandom(seed, kind);
   // Leaders are cut off in calm seeds as often: without a change of leader there is little to see.
-  const harshness = kind === 'leader-cuts' || kind === 'sleeping' ? 1 : drawHarshness(seed);
+  const harshness = ['leader-cuts', 'sleeping', 'controls'].includes(kind) ? 1 : drawHarshness(seed);
   if (!nextChance(random, chance * harshness)) return [];
   const meanMs = acrossMagnitudes(random, ...everyMs);
   const actions: FaultAction[] = [];

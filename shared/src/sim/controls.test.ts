@@ -1,0 +1,236 @@
+import { describe, expect, test } from 'vitest';
+import { multiPaxos } from '../consensus/multi-paxos/index.js';
+import { raft } from '../consensus/raft/index.js';
+import { type AnyProtocol, assert, serverInstance } from '../core/index.js';
+import { parseFault } from '../faults/index.js';
+import { decodeResult, encodeOperation, type Json, type PlainCommand } from '../store/index.js';
+import { Controls } from './controls.js';
+import { perfectNetwork } from './network.js';
+import type { VirtualNode } from './node.js';
+import { nodeIds, simulatedRun, World } from './world.js';
+
+const slow = 1 / 20;
+const path = '/x';
+
+type Request = { value: Json | undefined; isDone: boolean };
+
+/** Three servers with leases and a client without a vote. The leader holds a lease, and the stored value is "old". */
+class Cluster {
+  readonly world: World;
+  readonly leader: VirtualNode;
+  readonly followers: readonly [VirtualNode, VirtualNode];
+  readonly client: VirtualNode;
+
+  constructor(protocol: AnyProtocol, speed = 1) {
+    const nodes = nodeIds(3);
+    this.world = new World({
+      protocol,
+      nodes,
+      voters: nodes,
+      seed: 1,
+      network: perfectNetwork,
+      diskLatencyMaxMs: 1,
+      protocolOptions: protocol.parseOptions({ leaseReads: true }),
+      transcript: null,
+    });
+    for (const node of this.world.nodes) node.start();
+    this.client = this.world.addGuest('client', (to, frame) => this.world.network.send('client', to, frame));
+    this.run(2_000);
+    const { leader } = this.world;
+    const [first, second] = this.world.nodes.filter((node) => node !== leader);
+    assert(leader !== null && first !== undefined && second !== undefined, 'a leader was elected');
+    this.leader = leader;
+    this.followers = [first, second];
+    for (const node of [first, leader, this.client]) this.write(node, 'old');
+    this.setSpeed(this.world.nodes, speed);
+    this.run(500 / speed);
+  }
+
+  /** Advances real time, and fails on any violated invariant. */
+  run(ms: number, isDone?: () => boolean): void {
+    const { scheduler } = this.world;
+    scheduler.schedule(ms, () => undefined);
+    this.world.run(scheduler.nowMs + ms, Number.POSITIVE_INFINITY, isDone);
+    expect(this.world.fall).toBeNull();
+  }
+
+  setSpeed(nodes: readonly VirtualNode[], speed: number, isPaused = false): void {
+    for (const node of nodes) node.setSpeed(speed, isPaused);
+  }
+
+  isolateLeader(): void {
+    for (const { id } of this.followers) {
+      this.world.network.cut(id, this.leader.id);
+      this.world.network.cut(this.leader.id, id);
+    }
+  }
+
+  submit(node: VirtualNode, command: PlainCommand): Request {
+    const request: Request = { value: undefined, isDone: false };
+    node.request(
+      command.op === 'get' ? 'read' : 'propose',
+      encodeOperation(command),
+      simulatedRun,
+      (answer) => {
+        const result = answer.ok ? decodeResult(answer.result) : null;
+        request.isDone = answer.ok;
+        if (result?.ok && result.op === 'get') request.value = result.value;
+      },
+    );
+    return request;
+  }
+
+  /** Returns the real time that the write took. */
+  write(node: VirtualNode, value: string): number {
+    const startMs = this.world.scheduler.nowMs;
+    const request = this.submit(node, { op: 'put', path, value });
+    this.run(60_000, () => request.isDone);
+    expect(request.isDone).toBe(true);
+    return this.world.scheduler.nowMs - startMs;
+  }
+
+  /** Returns what the first leader reads without waiting for any message; undefined if it has to wait. */
+  readLocally(): Json | undefined {
+    const request = this.submit(this.leader, { op: 'get', path });
+    this.run(0);
+    return request.value;
+  }
+
+  /** Partitions the leader, overwrites the value through a follower, and then reads at the old leader. */
+  readAfterFailover(): Json | undefined {
+    this.isolateLeader();
+    this.write(this.followers[0], 'new');
+    return this.readLocally();
+  }
+}
+
+describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
+  describe('serves no stale read when', () => {
+    test('the leader misses a speed-up', () => {
+      const cluster = new Cluster(protocol, slow);
+      cluster.setSpeed(cluster.followers, 1);
+      expect(cluster.readAfterFailover()).toBeUndefined();
+    });
+
+    test('the leader misses a speed-up and keeps renewing its lease', () => {
+      const cluster = new Cluster(protocol, slow);
+      cluster.setSpeed(cluster.followers, 1);
+      cluster.run(10_000);
+      expect(cluster.readLocally()).toBe('old');
+      expect(cluster.readAfterFailover()).toBeUndefined();
+    });
+
+    test('the leader misses several changes in a row', () => {
+      const cluster = new Cluster(protocol, slow);
+      cluster.isolateLeader();
+      for (const speed of [1 / 2, 1 / 1000, 1 / 5, 1]) {
+        cluster.setSpeed(cluster.followers, speed);
+        cluster.run(10);
+      }
+      expect(cluster.readAfterFailover()).toBeUndefined();
+    });
+
+    test('the followers miss a slowdown', () => {
+      const cluster = new Cluster(protocol);
+      cluster.setSpeed([cluster.leader], slow);
+      cluster.run(5_000);
+      expect(cluster.readAfterFailover()).toBeUndefined();
+    });
+
+    test('the followers restart at a higher speed with their grants outstanding', () => {
+      const cluster = new Cluster(protocol, slow);
+      cluster.isolateLeader();
+      for (const node of cluster.followers) cluster.world.crash(node, 0);
+      cluster.setSpeed(cluster.followers, 1);
+      for (const node of cluster.followers) node.start();
+      expect(cluster.readAfterFailover()).toBeUndefined();
+    });
+
+    test('only the leader is paused, and a read is delivered to it by hand', () => {
+      const cluster = new Cluster(protocol);
+      cluster.setSpeed([cluster.leader], 1, true);
+      cluster.isolateLeader();
+      cluster.write(cluster.followers[0], 'new');
+      const request = cluster.submit(cluster.client, { op: 'get', path });
+      cluster.run(20);
+      const { host } = cluster.leader;
+      const waiting = host?.run(simulatedRun)?.waitingMessages() ?? [];
+      expect(waiting.map((message) => host?.step(simulatedRun, { kind: 'deliver', message }))).toContain(
+        null,
+      );
+      cluster.run(20);
+      expect(request.value).toBeUndefined();
+    });
+
+    test.each([1, 0.95, 2])('the leader resumes late, with a clock fault of rate %d', (rate) => {
+      const cluster = new Cluster(protocol);
+      const fault = parseFault({ kind: 'clock', node: cluster.leader.id, rate });
+      cluster.leader.host?.setFaults(simulatedRun, [{ id: 'f', fault }]);
+      cluster.setSpeed([cluster.leader], 1, true);
+      cluster.isolateLeader();
+      cluster.write(cluster.followers[0], 'new');
+      cluster.setSpeed([cluster.leader], 1);
+      expect(cluster.readLocally()).toBeUndefined();
+    });
+
+    test('paused followers have their election timers fired by hand', () => {
+      const cluster = new Cluster(protocol, slow);
+      cluster.isolateLeader();
+      cluster.setSpeed(cluster.followers, 1, true);
+      const step = { kind: 'fire', instance: serverInstance, timer: 'election' } as const;
+      for (const { host } of cluster.followers) expect(host?.step(simulatedRun, step)).toBeNull();
+      cluster.setSpeed(cluster.followers, 1);
+      expect(cluster.readAfterFailover()).toBeUndefined();
+    });
+  });
+
+  test.each([1, slow, 1 / 1000])('serves local reads at speed %d', (speed) => {
+    expect(new Cluster(protocol, speed).readLocally()).toBe('old');
+  });
+
+  test('fails over at the usual speed once the leader has applied a speed-up', () => {
+    const cluster = new Cluster(protocol, 1 / 1000);
+    cluster.setSpeed(cluster.world.nodes, 1);
+    expect(cluster.write(cluster.followers[0], 'newer')).toBeLessThan(100);
+    cluster.run(100);
+    for (const node of cluster.world.nodes) cluster.world.crash(node, 0);
+    for (const node of [cluster.leader, cluster.followers[0]]) node.start();
+    expect(cluster.write(cluster.followers[0], 'new')).toBeLessThan(2_000);
+  });
+
+  test("waits for a missing leader's lease only once, however often the cluster is paused", () => {
+    const cluster = new Cluster(protocol, slow);
+    cluster.isolateLeader();
+    for (let i = 0; i < 30; i++) {
+      cluster.setSpeed(cluster.followers, 1, true);
+      cluster.setSpeed(cluster.followers, 1);
+      cluster.run(100);
+    }
+    expect(cluster.write(cluster.followers[0], 'new')).toBeLessThan(2_000);
+  });
+});
+
+describe('the controls fault', () => {
+  const stateOf = ({ host }: VirtualNode): string =>
+    host === null ? 'stop' : host.paused ? 'pause' : host.parts.context.clock.pace < 1 ? 'speed' : 'normal';
+
+  test.each(['speed', 'pause', 'stop'] as const)(
+    'sends %s to some nodes only, until the others catch up',
+    (command) => {
+      const cluster = new Cluster(multiPaxos);
+      const { world } = cluster;
+      const later = (afterMs: number, callback: () => void): void =>
+        void world.scheduler.schedule(afterMs, callback);
+      const controls = new Controls({ world, later, isolate: () => undefined });
+      const seen = new Set<string>();
+      for (let seed = 1; seed <= 5; seed++) {
+        controls.operate({ type: 'control', command, speed: slow, forMs: 200, seed });
+        cluster.run(100);
+        seen.add([...new Set(world.nodes.map(stateOf))].sort().join());
+        cluster.run(4_500);
+        expect(world.nodes.map(stateOf)).toEqual(['normal', 'normal', 'normal']);
+      }
+      expect(seen).toContain(`normal,${command}`);
+    },
+  );
+});
