@@ -14,7 +14,7 @@ export type Server = {
 const CopyConfigSchema = v.object({ server: v.string() });
 
 /** Requests to a machine that is switched off are not refused, so they need a timeout. */
-const timeoutMs = 8_000;
+const defaultTimeoutMs = 8_000;
 
 /** Returns an http or https URL with a trailing slash and without query, or null for any other text. */
 function parseBaseUrl(text: string): string | null {
@@ -27,7 +27,10 @@ function parseBaseUrl(text: string): string | null {
 }
 
 /** Resolves to null if the request fails. `json` is null if the body is not JSON. */
-async function fetchJson(url: URL): Promise<{ readonly status: number; readonly json: unknown } | null> {
+async function fetchJson(
+  url: URL,
+  timeoutMs = defaultTimeoutMs,
+): Promise<{ readonly status: number; readonly json: unknown } | null> {
   try {
     const response = await fetch(url, { cache: 'no-store', signal: AbortSignal.timeout(timeoutMs) });
     const text = await response.text();
@@ -66,9 +69,12 @@ async function checkRemoteServer(url: string): Promise<Server> {
  * Finds this page's server from the `config.json` in the client's folder. A signaling server generates that file itself; in a
  * static copy it names a server. Rejects if a copy is misconfigured, but not if the server is offline.
  */
-export async function findServer(folder = new URL('.', location.href)): Promise<Server> {
+export async function findServer(
+  folder = new URL('.', location.href),
+  timeoutMs = defaultTimeoutMs,
+): Promise<Server> {
   const file = new URL('config.json', folder);
-  const response = await fetchJson(file);
+  const response = await fetchJson(file, timeoutMs);
   if (response === null || response.status >= 500) return { url: folder.href, config: null };
   const config = parseConfig(response.json);
   if (config !== null) return { url: folder.href, config };

@@ -102,3 +102,14 @@ it('keeps the path of the server that a static copy names', async () => {
   expect((await open(copy)).pages.value).toEqual([copy]);
   expect(setUrl).toHaveBeenLastCalledWith('https://signal.example/quorate/');
 });
+
+it('finds the server of a static copy whose configuration failed to load at first', async () => {
+  const [copy, remote] = ['https://pages.example/', 'https://quorate.example/'];
+  setUrl.mockClear();
+  await open(copy);
+  await vi.advanceTimersByTimeAsync(10_000);
+  files.set(`${copy}config.json`, { server: remote });
+  serve(remote);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(setUrl.mock.calls).toEqual([[copy], [remote]]);
+});

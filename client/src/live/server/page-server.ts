@@ -7,6 +7,8 @@ import { fetchConfig, findServer } from './find-server.js';
 
 const choiceKey = 'quorate.invitation-address';
 const pollMs = 2_000;
+/** Long, because the first attempt may have timed out on a slow network. */
+const retryTimeoutMs = 60_000;
 
 /**
  * Finds this page's signaling server, and tracks the URL that invitations use. A page invites to its own URL, unless it was
@@ -37,6 +39,8 @@ export class PageServer {
     this.found = findServer(folder).then(({ url, config }) => {
       signaling.setUrl(url);
       if (url === folder.href && isLoopback(folder)) this.#track(config);
+      if (url === folder.href && config === null)
+        this.#retry(signaling).catch((cause: unknown) => console.warn(cause));
       return url;
     });
     // The error is shown when the user tries to enter a room.
@@ -48,6 +52,16 @@ export class PageServer {
     // Choosing the server's own preference returns to following it.
     remember(choiceKey, url === this.#ranked.peek()[0] ? null : url);
     this.#chosen.value = recall(choiceKey);
+  }
+
+  /** Until `config.json` loads, the page assumes that its own origin is the server. A static copy must find out that it is not. */
+  async #retry(signaling: Pick<Signaling, 'setUrl'>): Promise<void> {
+    for (;;) {
+      await new Promise((resolve) => setTimeout(resolve, pollMs));
+      const { url, config } = await findServer(this.#folder, retryTimeoutMs);
+      if (url !== this.#folder.href) return signaling.setUrl(url);
+      if (config !== null) return;
+    }
   }
 
   #track(config: ServerConfig | null): void {

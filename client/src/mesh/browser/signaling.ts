@@ -224,11 +224,13 @@ export class Signaling {
     };
   }
 
-  /** Sets the server's URL. Call it before `open` or `join`. */
+  /** Sets the server's URL. A tab that is still trying to join a room continues at the new URL. */
   setUrl(url: string): void {
+    this.#socket.off().disconnect();
     this.#socket = createSocket(url);
     this.#listenToConnection();
     this.#listenToRoom();
+    if (this.#seat) this.#retryLater(0);
   }
 
   /** Packets to and from other members. Without a seat at the server they are lost. */
