@@ -140,7 +140,7 @@ export const host: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 30,
-    foundBy: ['own-code'],
+    seedsMax: 60,
+    foundBy: ['commit-needs-quorum', 'log-matching', 'state-machine-safety', 'own-code'],
   },
 ];
