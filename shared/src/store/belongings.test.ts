@@ -30,10 +30,10 @@ class Client {
   heard = 0;
   events: (readonly [watch: number, index: number])[] = [];
 
-  constructor(name: string, store: () => Store) {
+  constructor(name: string, store: () => Store, nonce = 'nonce') {
     this.name = name;
     this.#store = store;
-    const opened = this.#apply(encodeOpenSession(name, 'nonce'));
+    const opened = this.#apply(encodeOpenSession(name, nonce));
     this.session = opened.kind === 'opened' ? opened.session : 0;
   }
 
@@ -101,6 +101,11 @@ describe('a create', () => {
   it('is refused where something is', () => {
     expect(ann.run(create('/a'))).toMatchObject({ ok: true, path: '/a', version: 1 });
     expect(ann.run(create('/a'))).toMatchObject({ ok: false, reason: 'exists', value: 0, version: 1 });
+  });
+
+  it('is refused where the value is null', () => {
+    ann.run(create('/lock', { value: null }));
+    expect(bob.run(create('/lock'))).toMatchObject({ ok: false, reason: 'exists' });
   });
 
   it('that is sequential gets a number that rises, also where all before it have gone', () => {
@@ -451,6 +456,29 @@ describe('an expiry claim', () => {
     ann.run(watch('/a'));
     expect(bob.do(encodeValue(fields))).toMatchObject({ kind: 'result' });
     expect(store.expiring()).toMatchObject([{ session: 1, lastUse: 3 }]);
+  });
+
+  it('for a later command than the last one ends no session', () => {
+    ann.run(watch('/a'));
+    bob.do(encodeClaim({ session: ann.session, lastUse: 99 }));
+    expect(store.expiring()).toHaveLength(1);
+  });
+
+  it('counts once per server, however many sessions that server opens', () => {
+    store = createStore(2);
+    [ann, bob] = [new Client('ann', () => store), new Client('bob', () => store)];
+    ann.run(watch('/a'));
+    claim(ann);
+    claim(ann, new Client('bob', () => store, 'another nonce'));
+    expect(store.expiring()).toHaveLength(1);
+  });
+
+  it('is outdated by a retransmitted command, which shows that the client is alive', () => {
+    ann.run(watch('/a'));
+    const { name: client, session } = ann;
+    store.apply(4, encodeEnvelope({ client, session, sequence: 1, firstUnanswered: 1, operation: renewal }));
+    bob.do(encodeClaim({ session, lastUse: 3 }));
+    expect(store.expiring()).toMatchObject([{ lastUse: 4 }]);
   });
 
   it('that is truncated ends no session', () => {

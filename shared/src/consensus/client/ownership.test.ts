@@ -304,3 +304,11 @@ test('gives a repeated read and the next request different ids', () => {
   const [repeated] = sent.splice(0);
   expect(submit('read', get)?.request).toBeGreaterThan(repeated?.request ?? Number.POSITIVE_INFINITY);
 });
+
+test('keeps renewing when a read is answered between a watch and an older renewal', () => {
+  const renewed = nextRenewal();
+  hear([submit('propose', watch), owning]);
+  hear([submit('read', get), owning]);
+  hear([renewed, encodeAnswer(answer())]);
+  nextRenewal();
+});

@@ -107,6 +107,16 @@ describe('phase 2b', () => {
     ]);
   });
 
+  test('reports every value of a batch after a restart, no-ops included', () => {
+    const a = acceptor();
+    const values = [bytes('x'), null, bytes('y')];
+    a.hear('b', { type: 'accept', ballot: 2, slot: 1, values, chosenIndex: 0 });
+    a.restart();
+    a.nowMs += 150;
+    const proposals = values.map((value, i) => ({ slot: i + 1, ballot: 2, value }));
+    expect(to('c', a.hear('c', prepare(3)))).toMatchObject([{ accepted: proposals }]);
+  });
+
   test('records the higher ballot when the same value is proposed again', () => {
     const a = acceptor();
     a.hear('b', accept(2, 1, 'x'));

@@ -73,11 +73,22 @@ describe('a write', () => {
     expect(a.state.commitIndex).toBe(2);
   });
 
-  test('is not chosen by a vote that arrived before it was proposed', () => {
+  test('is not chosen by a vote that arrived before it was proposed, or for another ballot', () => {
     const a = electedLeader();
     a.hear('b', accepted(1, 1));
     a.hear('z', requests('write', 1, 'x'));
+    a.hear('b', accepted(4, 1));
     expect(a.state.commitIndex).toBe(0);
+  });
+
+  test('is answered with the result of its own slot', () => {
+    const a = electedLeader();
+    for (const request of [1, 2]) a.hear('z', requests('write', request, 'x'));
+    a.hear('b', accepted(1, 1, 2));
+    const outcomes = [1, 2].map((index) => ({ index, result: bytes(`slot ${index}`) }));
+    expect(sent(a.step({ type: 'executed', outcomes, digest: '' }))).toMatchObject([
+      ['z', { responses: outcomes.map(({ index, result }) => ({ request: index, result })) }],
+    ]);
   });
 
   test('gets the slot after those recovered in phase 1', () => {
@@ -257,4 +268,31 @@ test('a deposed leader ignores late replies and results', () => {
   for (const message of [accepted(1, 1), heard(1), accepted(2, 1)])
     expect(a.deliver('c', message)).toEqual([]);
   expect(a.step({ type: 'queried', query: 1, index: 0, result: bytes('v') })).toEqual([]);
+});
+
+test('a read by lease waits for the store to apply everything that is chosen', () => {
+  const a = electedLeader();
+  a.wait('heartbeat', 50);
+  a.hear('b', heard(1));
+  a.hear('z', requests('write', 1, 'x'));
+  a.hear('b', accepted(1, 1));
+  expect(lines(a.deliver('z', requests('read', 2, 'r')))).toContain(
+    'query, query 1, operation "r", atIndex 1',
+  );
+});
+
+test('two of four servers are no majority for an election, a write or a read', () => {
+  const a = new Server({ leaseReads: false }, ['a', 'b', 'c', 'd']);
+  /** Returns what `probe` finds after two servers have replied, and after three. */
+  const afterReplies = <T>(reply: MultiPaxosMessage, probe: () => T): T[] =>
+    ['b', 'c'].map((from) => {
+      a.hear(from, reply);
+      return probe();
+    });
+  a.wait('election', 300);
+  expect(afterReplies(promise(1), () => a.state.role.name)).toEqual(['preparing', 'leading']);
+  a.hear('z', requests('write', 1, 'x'));
+  expect(afterReplies(accepted(1, 1), () => a.state.commitIndex)).toEqual([0, 1]);
+  a.hear('z', requests('read', 2, 'r'));
+  expect(['b', 'c'].map((from) => a.deliver(from, heard(1)).length)).toEqual([0, 1]);
 });
