@@ -120,6 +120,7 @@ describe('a create', () => {
   it('that is sequential has to leave room for its number', () => {
     expect(() => encodeOperation(create(`/${'x'.repeat(54)}`, { sequential: true }))).not.toThrow();
     expect(() => encodeOperation(create(`/${'x'.repeat(55)}`, { sequential: true }))).toThrow(CommandError);
+    expect(() => encodeOperation(create(`/${'x'.repeat(64)}`))).not.toThrow();
   });
 
   it('that is ephemeral says whose it is and how long they may be silent, whoever changes it', () => {
@@ -353,7 +354,7 @@ describe('ownership', () => {
     const placeOfSize = (bytes: number): string => 'x'.repeat(bytes - watchHeadBytes);
     belongings.watch('fired', by(1), undefined);
     belongings.fire('fired', 2);
-    expect(belongings.watch(placeOfSize(watchBytesMax), by(3), undefined)).toBe(false);
+    expect(belongings.watch(placeOfSize(watchBytesMax - watchHeadBytes + 1), by(3), undefined)).toBe(false);
     belongings.renew(1, 4, 1);
     expect(belongings.watch(placeOfSize(watchBytesMax), by(4), undefined)).toBe(true);
   });
