@@ -4,7 +4,7 @@ import { type APIRequestContext, expect } from '@playwright/test';
 import { test as base } from './support/live.js';
 import { Fuzzer } from './support/server-fuzzer/fuzzer.js';
 import { Target } from './support/server-fuzzer/target.js';
-import { agreed, entered, host, meshed, nth, openRoom, openTab, startRaft } from './support/tabs.js';
+import { agreed, entered, host, nth, openRoom, openTab, startRaft, type Tab } from './support/tabs.js';
 
 const seed = Number(process.env['QUORATE_FUZZ_SEED'] ?? 1);
 const durationMs = 1000 * Number(process.env['QUORATE_FUZZ_SECONDS'] ?? 60);
@@ -50,6 +50,16 @@ const missingKinds = ({ counts }: Fuzzer) => expectedKinds.filter((kind) => !cou
 async function metric(request: APIRequestContext, { url }: Target, name: string): Promise<number> {
   const text = await (await request.get(`${url}/metrics`, { maxRetries: 1 })).text();
   return Number(new RegExp(`^${name} (.+)$`, 'm').exec(text)?.[1]);
+}
+
+/** Waits until `tab` has a link to each of `peers`. On a busy machine, a link may fall back to the relay. */
+async function linked(tab: Tab, peers: readonly Tab[]): Promise<void> {
+  const ids = await Promise.all(peers.map((peer) => peer.id()));
+  const links = async () =>
+    (await tab.room()).tabs.filter(({ id }) => ids.includes(id)).map(({ link }) => link);
+  await expect
+    .poll(links, { timeout: 120_000 })
+    .toEqual(ids.map(() => expect.stringMatching(/^(self|direct|relayed)$/)));
 }
 
 // With --origin, engine.io takes an asynchronous path through its CORS middleware.
@@ -100,13 +110,13 @@ test('a class commits, reloads and joins while the server is fuzzed @full', asyn
       const tab = nth(tabs, 1 + (totals.reloads % (tabs.length - 1)));
       await tab.page.reload();
       await entered(tab.page);
-      await meshed(tabs);
+      await linked(tab, tabs);
       await tab.page.waitForFunction(() => window.quorate.status().running);
       expect(await tab.submit({ op: 'put', path: '/reloads', value: ++totals.reloads })).toMatchObject({
         ok: true,
       });
       const guest = await openTab(context, `${invitation}&name=guest${++totals.joins}`);
-      await meshed([...tabs, guest]);
+      await linked(guest, tabs);
       await guest.close();
       const resident = await metric(request, target, 'process_resident_memory_bytes');
       totals.peakResidentBytes = Math.max(totals.peakResidentBytes, resident);

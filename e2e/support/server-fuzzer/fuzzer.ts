@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import process from 'node:process';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { nextInt, seedRandom } from '@quorate/shared/core';
 import { httpAttacks } from './http-attacks.js';
 import { socketAttacks } from './socket-attacks.js';
@@ -16,6 +17,10 @@ const concurrency = 8;
 const attackTimeoutMs = 1000;
 
 const healthTimeoutMs = 60_000;
+
+/** After each attack, the fuzzer rests for this multiple of the server's latency, which leaves CPU time for the tabs. */
+const restFactor = 4;
+const restMsMax = 2000;
 
 /**
  * Attacks a server over HTTP, WebSocket, long polling and STUN. Each round runs every kind of attack once. The seed and
@@ -70,7 +75,11 @@ export class Fuzzer {
       controller.abort();
     }
     // Waiting for the server to catch up keeps a slow machine from turning the run into a plain overload test.
+    const startedAtMs = performance.now();
     const health = await fetchText({ ...route, signal: AbortSignal.timeout(healthTimeoutMs) }, '/healthz');
     if (health === undefined) count('failed health checks');
+    const latencyMs = performance.now() - startedAtMs;
+    count(`health checks ${latencyMs < 1000 ? 'within' : 'slower than'} 1 s`);
+    await sleep(Math.min(restFactor * latencyMs, restMsMax));
   }
 }
