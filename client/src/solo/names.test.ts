@@ -50,6 +50,26 @@ test('every tab shows the same unique names, and the host keeps its own', () => 
   for (const tab of lesson.tabs) expect(namesAt(tab)).toEqual(names);
 });
 
+test('a name that the host assigned takes precedence over join order', async () => {
+  const lesson = virtualClass(3, 1, { names: ['Kim', 'Ada', 'Jun'] });
+  const [early, late] = lesson.host.quorate.room().tabs.filter(({ host }) => !host);
+  if (early === undefined || late === undefined) throw new Error('two students have joined');
+  lesson.host.room.change({ kind: 'rename', node: late.id, name: early.name }, (error) =>
+    expect(error).toBeNull(),
+  );
+  lesson.advance(500);
+  expect(namesAt(lesson.host).get(late.id)).toBe(early.name);
+  expect(namesAt(lesson.host).get(early.id)).toBe(`${early.name} (2)`);
+});
+
+test('a tab that leaves the room frees its name', () => {
+  const lesson = virtualClass(3, 1, { names: ['Kim', 'Ada', 'ADA'] });
+  const [first, second] = lesson.host.quorate.room().tabs.filter(({ host }) => !host);
+  lesson.tabs.find(({ id }) => id === first?.id)?.room.leave();
+  lesson.advance(500);
+  expect(namesAt(lesson.host).get(second?.id ?? '')).toBe(second?.chosenName);
+});
+
 test('refuses to rename a tab to a name that is in use', async () => {
   const lesson = virtualClass(3, 1, { names: ['Kim', 'Ada', 'Jun'] });
   const rename = (name: string) => lesson.answer(lesson.host.quorate.members.rename(lesson.tab(2).id, name));

@@ -186,13 +186,17 @@ export class Presence {
     return this.roster.list().filter(({ id }) => isHere(id) && roleOf(version(), id) !== 'student');
   }
 
-  /** Returns each node's unique name. A closed tab keeps its name, because it may come back; a removed one does not. */
+  /** Returns each node's unique name. A closed tab keeps its name, because it may come back; one that left or was removed does not. */
   #displayNames(): ReadonlyMap<NodeId, string> {
     const version = this.#context.version();
-    // The host goes first, because a tab reports its own join time and could claim to have been earlier.
-    const rank = (id: NodeId): number =>
-      roleOf(version, id) === 'host' ? 0 : isRemoved(version, id) ? 2 : 1;
-    const nodes = this.kept().sort((a, b) => rank(a.id) - rank(b.id));
+    // A tab reports its own join time and could claim to have been earlier, so whatever the host has signed comes first.
+    const rank = ({ id, left }: TabRecord): number => {
+      const role = roleOf(version, id);
+      if (role === 'host') return 0;
+      if (left || isRemoved(version, id)) return 3;
+      return role === 'co-host' || version?.document.names.some(({ node }) => node === id) ? 1 : 2;
+    };
+    const nodes = this.kept().sort((a, b) => rank(a) - rank(b));
     return uniqueNames(nodes.map((record) => ({ id: record.id, name: this.#nameOf(record) })));
   }
 
