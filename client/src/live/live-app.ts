@@ -52,6 +52,8 @@ type Seat = {
 const watcherName = 'Watching';
 /** Start-up reports that it is slow after this time, and keeps waiting. */
 const slowStartMs = 5_000;
+/** A save that takes longer than this is reported on the screen. */
+const slowSaveMs = 10_000;
 const serverRetryMs = 1_000;
 
 function seatOf(claim: Claim, code: string): Seat {
@@ -363,16 +365,18 @@ export class LiveApp extends RoomSignals implements App {
       },
       save: (toKeep, done) => {
         if (watching) return done(null);
-        const saved = this.#storage.save({ ...toKeep, node: self, byLink: hostKey !== null }).then(() => {
-          this.#isUnkept.value = false;
-        });
-        // A slow save is reported, and the notice goes away when it completes.
-        inTime(saved).then(
-          () => done(null),
-          (cause: unknown) => {
-            this.#isUnkept.value = true;
-            done(asQuorateError(cause));
-          },
+        // A slow save shows a notice until it completes. It has not failed, so the caller keeps waiting.
+        const slowTimer = setTimeout(() => {
+          this.#isUnkept.value = true;
+        }, slowSaveMs);
+        const settle: typeof done = (error) => {
+          clearTimeout(slowTimer);
+          this.#isUnkept.value = error !== null;
+          done(error);
+        };
+        this.#storage.save({ ...toKeep, node: self, byLink: hostKey !== null }).then(
+          () => settle(null),
+          (cause: unknown) => settle(asQuorateError(cause)),
         );
       },
       onOver: (why, changedAtMs) => {
