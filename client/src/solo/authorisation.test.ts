@@ -1,3 +1,4 @@
+import { runnableProtocols } from '@quorate/shared/facts';
 import { encodeEnvelope, encodeOpenSession, encodeOperation } from '@quorate/shared/store';
 import { deflate, encodeValue, eventWords } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
@@ -39,6 +40,25 @@ describe('under Raft, a tab without a vote', () => {
     lesson.advance(500);
     expect(voters.map(({ room }) => room.lab?.alive)).toEqual([true, true, true]);
     expect(voters.map(termOf)).toEqual([term - 1, term - 1, term - 1]);
+  });
+
+  test('has no server rights left after losing its vote, and regains them with a new vote', async () => {
+    const { lesson, run, voters, outsider } = await classWithOutsider('raft');
+    const { quorate } = lesson.host;
+    const former = nth(voters, 2);
+    const next = [...without(voters, former), outsider];
+    await lesson.answer(quorate.reconfigure(next.map(({ id }) => id)));
+    lesson.advance(1_000);
+    const term = termOf(leaderOf(lesson, next));
+    const entries = [{ term: term + 1, kind: 'noop' }];
+    for (const to of next) sendMessage(former, to, run, { ...heartbeat, term: term + 1, entries });
+    lesson.advance(500);
+    expect(next.map(({ room }) => room.lab?.alive)).toEqual([true, true, true]);
+    expect(next.map(termOf)).toEqual([term, term, term]);
+    expect(await lesson.answer(former.quorate.submit(put))).toMatchObject({ ok: true });
+
+    await lesson.answer(quorate.reconfigure([lesson.host.id, former.id]));
+    expect(await lesson.answer(outsider.quorate.submit(put))).toMatchObject({ ok: true });
   });
 
   test('cannot commit a write in the name of the host', async () => {
@@ -129,7 +149,7 @@ test('a Raft newcomer catches up from a snapshot after all of the initial voters
   expect(nth(voters, 1).quorate.status().appliedIndex).toBeGreaterThan(12);
 });
 
-test.each(['raft', 'pbft'])('%s: a student cannot speak as the host', async (protocol) => {
+test.each(runnableProtocols('log'))('%s: a student cannot speak as the host', async (protocol) => {
   const { lesson, outsider } = await classWithOutsider(protocol);
   const forged = outsider.quorate.submit({ op: 'put', path: `/chat/${lesson.host.id}`, value: 'No exam' });
   await expect(lesson.answer(forged)).rejects.toMatchObject({ code: 'bad-command' });

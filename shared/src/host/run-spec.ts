@@ -12,6 +12,8 @@ import { decodeFrame } from '../wire/index.js';
 export type Membership = {
   /** The initial voters, and every node that has been given a server since in order to become a voter. */
   readonly servers: readonly NodeId[];
+  /** Servers that have lost their vote, or never obtained it. They may still redirect clients, but other servers ignore them. */
+  readonly retired?: readonly NodeId[];
   /** Whether only the servers take part. Otherwise any node may be a client. */
   readonly isGroup: boolean;
   /** Nodes that have been removed from the room, servers included. */

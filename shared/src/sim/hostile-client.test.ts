@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { AnyProtocol } from '../core/index.js';
+import { runnableProtocols } from '../facts.js';
 import { findProtocol } from '../registry.js';
 import { decodeLogCommand } from '../store/index.js';
 import { HostileClient } from './hostile-client.js';
@@ -43,7 +44,7 @@ function attacked(protocol: AnyProtocol, seed: number): World {
   return world;
 }
 
-test.each(['raft', 'zab', 'pbft'])('%s: a hostile tab gets into the log what is no command', (name) => {
+test.each(runnableProtocols('log'))('%s: a hostile tab gets into the log what is no command', (name) => {
   let odd = 0;
   const watched = withProcess(known(name), 'server', (server) => ({
     step: (state, event) => {

@@ -37,6 +37,7 @@ export function newRun(
     voters,
     servers: voters,
     // In a group only voters take part.
+    retired: [],
     observers: group === null && protocol.voters.observe?.(parsed) === true,
     salvaged: null,
     options: parsed,

@@ -167,7 +167,7 @@ describe('the voters of a group', () => {
     expect(asked).toEqual([['run1', { kind: 'reconfigure', voters }]]);
     expect(changes).toEqual([
       { kind: 'addServers', run: 'run1', servers: [node(6)] },
-      { kind: 'leaveGroup', run: 'run1', nodes: [node(2)] },
+      { kind: 'retireServers', run: 'run1', nodes: [node(2)] },
     ]);
   });
 
@@ -189,7 +189,7 @@ describe('the voters of a group', () => {
 
   test('let go whom they could not take, where it is sure that they did not', async () => {
     const voters = [0, 1, 6].map(node);
-    const left = { kind: 'leaveGroup', run: 'run1', nodes: [node(6)] };
+    const left = { kind: 'retireServers', run: 'run1', nodes: [node(6)] };
     answer = { ok: false, error: 'not-caught-up' };
     await expect(enter(0).reconfigure(voters)).rejects.toMatchObject({ code: 'not-caught-up' });
     expect(changes.at(-1)).toEqual(left);

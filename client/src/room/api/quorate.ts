@@ -26,7 +26,6 @@ import type {
   MembersApi,
   PauseReason,
   QuorateApi,
-  QuorateErrorCode,
   RoomInfo,
   Safety,
   Salvaged,
@@ -66,17 +65,10 @@ import { newRun, newRunId, startable } from './new-run.js';
 import { onceGone } from './once-gone.js';
 import { RoomQuestions } from './questions.js';
 import { RoomAccess } from './room-access.js';
+import { withServerRights } from './server-rights.js';
 import { findSpokesman } from './spokesman.js';
 import { checkStep } from './step-input.js';
 import { changeRoom, orderNode, restartCrashed, restartForNewRun, whenDone } from './when-done.js';
-
-/** Refusals after which the voters are certainly as they were. */
-const votersAsBefore: ReadonlySet<QuorateErrorCode> = new Set([
-  'not-caught-up',
-  'another-under-way',
-  'bad-voters',
-  'unsupported',
-] as const);
 
 /** The right call for a protocol of each kind. */
 const insteadOf: { readonly [kind in ProtocolKind]: string } = {
@@ -121,7 +113,15 @@ export class Quorate implements QuorateApi {
     rename: async (node, given) => {
       const name = checkName(given);
       const { tabs } = this.#access.joined().info();
-      if (tabs.some((tab) => tab.id !== node && !tab.watching && nameKey(tab.name) === nameKey(name)))
+      if (
+        tabs.some(
+          (tab) =>
+            tab.id !== node &&
+            !tab.watching &&
+            tab.presence !== 'left' &&
+            nameKey(tab.name) === nameKey(name),
+        )
+      )
         throw new QuorateError(
           'name-taken',
           `Another node is already called ${name}. Choose a different name.`,
@@ -227,21 +227,7 @@ export class Quorate implements QuorateApi {
       throw new QuorateError('bad-voters', 'Give the list of node ids that are to vote.');
     // Two survive no crash; on the way from one to three they are right all the same.
     const voters = checkVoters(room, given, 1, found.voters.max);
-    const newcomers = voters.filter((id) => !run.servers.includes(id));
-    if (newcomers.length > 0) await changeRoom(room, { kind: 'addServers', run: run.id, servers: newcomers });
-    try {
-      await this.#changeVoters(room, run, voters);
-    } catch (error) {
-      // A newcomer that did not get into the group must be free to join another.
-      const isAsBefore = error instanceof QuorateError && votersAsBefore.has(error.code);
-      if (run.group !== null && newcomers.length > 0 && isAsBefore)
-        await changeRoom(room, { kind: 'leaveGroup', run: run.id, nodes: newcomers });
-      throw error;
-    }
-    // In the whole room they go on without a vote; out of a group they are free to join another.
-    const leaving = run.servers.filter((id) => !voters.includes(id));
-    if (run.group !== null && leaving.length > 0)
-      await changeRoom(room, { kind: 'leaveGroup', run: run.id, nodes: leaving });
+    await withServerRights(room, run, voters, () => this.#changeVoters(room, run, voters));
   }
 
   /** Gives the change up where it waits for somebody who has gone. */
@@ -288,6 +274,7 @@ export class Quorate implements QuorateApi {
       id: newRunId(room, run.protocol),
       voters: [kept.node],
       servers: survivors,
+      retired: [],
       salvaged,
       paused: false,
       until: null,

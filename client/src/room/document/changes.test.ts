@@ -221,7 +221,7 @@ describe('groups', () => {
       { kind: 'groupPace', run: 'one', pace: 0.5 },
       { kind: 'pause', run: 'one', paused: true, until: null },
       { kind: 'addServers', run: 'one', servers: [node(7)] },
-      { kind: 'leaveGroup', run: 'one', nodes: [node(1)] },
+      { kind: 'retireServers', run: 'one', nodes: [node(1)] },
       { kind: 'stop', run: 'one' },
     ];
     let last = begun;
@@ -246,9 +246,11 @@ describe('groups', () => {
   });
 
   test('let go whom they do not need, but not everybody', async () => {
-    const begun = await after([split, { kind: 'leaveGroup', run: 'one', nodes: [node(1)] }]);
+    const begun = await after([split, { kind: 'retireServers', run: 'one', nodes: [node(1)] }]);
     expect(codeOf(begun, { kind: 'addServers', run: 'two', servers: [node(1)] })).toBeNull();
-    expect(codeOf(begun, { kind: 'leaveGroup', run: 'one', nodes: [node(2), node(3)] })).toBe('bad-voters');
+    expect(codeOf(begun, { kind: 'retireServers', run: 'one', nodes: [node(2), node(3)] })).toBe(
+      'bad-voters',
+    );
   });
 
   test('stop together: those that are still on, and none that has begun since', async () => {

@@ -60,8 +60,8 @@ export const ChangeSchema = v.variant('kind', [
     runs: v.pipe(v.array(RunIdSchema), v.minLength(1), v.maxLength(groupsMax)),
   }),
   v.object({ kind: v.literal('addServers'), run: RunIdSchema, servers: ServersSchema }),
-  /** Nodes that have no vote in a group any more leave it. */
-  v.object({ kind: v.literal('leaveGroup'), run: RunIdSchema, nodes: ServersSchema }),
+  /** Revokes the server rights of nodes that have no vote. In a group they also leave it, and are free to join another. */
+  v.object({ kind: v.literal('retireServers'), run: RunIdSchema, nodes: ServersSchema }),
   /** UNSAFE: ends one run and begins another with what is left of it. */
   v.object({ kind: v.literal('salvage'), run: RunIdSchema, next: RunEntrySchema }),
   /** `until`: what the lab goes on to, and then pauses; null where it just runs, or stands still. */
@@ -170,8 +170,8 @@ function fieldsAfter(version: RoomVersion, change: Change, signer: NodeId): Part
       return { runs: stoppedAfter(document, change.runs) };
     case 'addServers':
       return { runs: serversAfter(document, change) };
-    case 'leaveGroup':
-      return { runs: leftAfter(document, running(document, change.run), change.nodes) };
+    case 'retireServers':
+      return { runs: retiredAfter(document, change) };
     case 'salvage':
       return { runs: salvagedAfter(document, change) };
     case 'pause':
@@ -234,7 +234,15 @@ function serversAfter(document: RoomDocument, { run: id, servers }: Made<'addSer
   const all = v.safeParse(ServersSchema, [...new Set([...run.servers, ...servers])]);
   if (!all.success)
     throw new QuorateError('bad-voters', 'This run has had too many servers: start a new one.');
-  return changeRun(document.runs, id, { servers: all.output });
+  const retired = run.retired.filter((node) => !servers.includes(node));
+  return changeRun(document.runs, id, { servers: all.output, retired });
+}
+
+function retiredAfter(document: RoomDocument, { run: id, nodes }: Made<'retireServers'>): Runs {
+  const run = running(document, id);
+  if (run.group !== null) return leftAfter(document, run, nodes);
+  const retired = run.servers.filter((node) => nodes.includes(node) || run.retired.includes(node));
+  return changeRun(document.runs, id, { retired });
 }
 
 function salvagedAfter(document: RoomDocument, { run: id, next }: Made<'salvage'>): Runs {

@@ -43,6 +43,8 @@ export const RunEntrySchema = v.object({
   voters: v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(votersMax)),
   /** The nodes that have a server of this run: its first voters, and all that were to become voters since. */
   servers: ServersSchema,
+  /** Those of `servers` that have lost their vote, or never obtained it. Other servers ignore their messages. */
+  retired: v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(serversMax)), []),
   /** Whether everybody else who takes part has a server, too, without a vote. */
   observers: v.optional(v.boolean(), false),
   /**

@@ -17,7 +17,7 @@ const whose: { readonly [Kind in ChangeKind]: 'host' | 'co-host' | 'lab' | 'owne
   stop: 'lab',
   stopGroups: 'lab',
   addServers: 'lab',
-  leaveGroup: 'lab',
+  retireServers: 'lab',
   salvage: 'lab',
   pause: 'lab',
   reached: 'lab',

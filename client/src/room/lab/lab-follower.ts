@@ -12,7 +12,12 @@ export function followDocument(lab: Lab, document: RoomDocument, self: NodeId): 
   lab.runOnly(run?.id ?? null);
   const protocol = run === null ? null : protocolOf(run);
   if (run === null || protocol === null) return;
-  lab.setMembership(run.id, { servers: run.servers, isGroup: run.group !== null, removed: document.removed });
+  lab.setMembership(run.id, {
+    servers: run.servers,
+    retired: run.retired,
+    isGroup: run.group !== null,
+    removed: document.removed,
+  });
   // Before it goes on: what it is to stop at may be the first thing that happens.
   lab.pauseAt(run.id, run.paused ? null : run.until);
   lab.pace(run.pace, run.paused);

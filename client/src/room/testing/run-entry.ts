@@ -9,6 +9,7 @@ export function runEntry(id: string, voters: NodeId[], others: Partial<RunEntry>
     group: null,
     voters,
     servers: voters,
+    retired: [],
     observers: false,
     salvaged: null,
     options: {},

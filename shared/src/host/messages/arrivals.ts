@@ -102,7 +102,8 @@ export class Arrivals {
       lost(frame.to, id, from, self, 'invalid');
       throw error;
     }
-    if (!authorisation.permitsMessage(from, message)) return lost(frame.to, id, from, self, 'unauthorised');
+    if (!authorisation.permitsMessage(from, frame.to, message))
+      return lost(frame.to, id, from, self, 'unauthorised');
     recorder.merge(frame.clock);
     const delay = links.delay(from);
     touched(frame.to, id, delay.touched);
@@ -161,7 +162,7 @@ export class Arrivals {
     const { host, authorisation, lost, deliver } = this.#context;
     if (this.#isCutOff(name, from, arrived)) return;
     // The sender may have lost its permission while the message waited, for example during a pause.
-    if (authorisation.permitsMessage(from, arrived.message)) return deliver(name, from, arrived);
+    if (authorisation.permitsMessage(from, name, arrived.message)) return deliver(name, from, arrived);
     if (arrived.id !== null) lost(name, arrived.id, from, host.self, 'unauthorised');
   }
 

@@ -1,4 +1,4 @@
-import type { NodeId, Sender } from '../../core/index.js';
+import { clientInstance, type InstanceName, type NodeId, type Sender } from '../../core/index.js';
 import type { Frame } from '../../wire/index.js';
 import type { HostContext } from '../context.js';
 import type { RunSpec } from '../run-spec.js';
@@ -30,9 +30,11 @@ export class Authorisation {
     return this.#is(from, frameSenders[kind]);
   }
 
-  permitsMessage(from: NodeId, message: unknown): boolean {
+  permitsMessage(from: NodeId, to: InstanceName, message: unknown): boolean {
     const { protocol, options } = this.#spec;
-    if (!this.#is(from, protocol.senderOf(message, options))) return false;
+    // A new client knows only the initial voters, so it depends on retired servers to find the current ones.
+    const allowsRetired = to === clientInstance;
+    if (!this.#is(from, protocol.senderOf(message, options), allowsRetired)) return false;
     // A new co-host's request may arrive before the news of the appointment. Its client retries.
     const asker = protocol.voters.changeAskedBy?.(message) ?? null;
     return asker === null || this.#host.isAdministrator(asker);
@@ -43,11 +45,12 @@ export class Authorisation {
     return this.#host.membershipOf(this.#spec.run)?.removed.includes(node) ?? false;
   }
 
-  #is(node: NodeId, sender: Sender): boolean {
+  #is(node: NodeId, sender: Sender, allowsRetired = false): boolean {
     if (sender === 'nobody' || this.isRemoved(node)) return false;
     const { run, protocol, voters } = this.#spec;
-    const { servers = voters, isGroup = false } = this.#host.membershipOf(run) ?? {};
+    const { servers = voters, retired = [], isGroup = false } = this.#host.membershipOf(run) ?? {};
     if (sender === 'participant') return !isGroup || servers.includes(node);
+    if (retired.includes(node) && !allowsRetired) return false;
     return servers.includes(node) && (protocol.voters.canChange || voters.includes(node));
   }
 }
