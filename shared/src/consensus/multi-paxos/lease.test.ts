@@ -167,6 +167,13 @@ describe('who has granted a lease', () => {
     expect([answerTo(a, 'b', 5), answerTo(a, 'c', 6)]).toEqual(['refused', 'promise']);
   });
 
+  test('keeps following its leader when the link to another node fails, even without leases', () => {
+    const a = new Server({ leaseReads: false });
+    a.hear('b', heartbeat(2));
+    a.step({ type: 'peerDown', peer: 'c' });
+    expect(answerTo(a, 'c', 3)).toBe('refused');
+  });
+
   test('has nothing to wait for where there are no leases', () => {
     const a = new Server({ leaseReads: false });
     a.hear('b', heartbeat(2));
