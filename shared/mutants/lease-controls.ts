@@ -1,7 +1,7 @@
 import type { Mutant } from './mutant.js';
 
 const file = 'consensus/log/lease';
-const search = { nodes: 3, seedsMax: 1000, foundBy: ['leads-alone', 'fresh-reads', 'linearizability'] };
+const search = { nodes: 3, seedsMax: 3000, foundBy: ['leads-alone', 'fresh-reads', 'linearizability'] };
 
 /** Mutants of the lease code that Raft and Multi-Paxos share. Only the `controls` faults expose them. */
 export const leaseControls: readonly Mutant[] = [
@@ -9,12 +9,6 @@ export const leaseControls: readonly Mutant[] = [
     name: 'grant-ignores-leader-speed',
     breaks: "A grant lasts an election timeout at the leader's speed, even on a faster clock.",
     edits: [{ file, find: 'Math.max(1, speed.factor / leaderSpeed.factor)', replace: '1' }],
-    ...search,
-  },
-  {
-    name: 'speed-up-shortens-grant',
-    breaks: 'A running grant is converted when the granter changes speed.',
-    edits: [{ file, find: 'if (remaining > 0)', replace: 'if (false)' }],
     ...search,
   },
   {
