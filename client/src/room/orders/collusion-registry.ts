@@ -21,11 +21,11 @@ export class CollusionRegistry {
   }
 
   /** Records a server's registration. Sends every colluder its set if the registry changed or the sender's copy is out of date. */
-  register(run: RunEntry, from: NodeId, { plan, members }: Registration): void {
+  register(run: RunEntry, from: NodeId, { plan, members }: Registration, removed: readonly NodeId[]): void {
     const plans = this.#runs.get(run.id) ?? new Map<NodeId, number | null>();
     this.#runs.set(run.id, plans);
-    const unknown =
-      plan === null ? [] : members.filter((node) => run.servers.includes(node) && !plans.has(node));
+    const eligible = members.filter((node) => run.servers.includes(node) && !removed.includes(node));
+    const unknown = plan === null ? [] : eligible.filter((node) => !plans.has(node));
     const hasChanged = plans.get(from) !== plan || unknown.length > 0;
     for (const node of [from, ...unknown]) plans.set(node, plan);
     if (hasChanged || (plan !== null && membersOf(plans, plan).join() !== members.join()))
@@ -35,6 +35,21 @@ export class CollusionRegistry {
   /** Forgets all runs except these. */
   retain(runs: readonly RunEntry[]): void {
     for (const id of this.#runs.keys()) if (!runs.some((run) => run.id === id)) this.#runs.delete(id);
+  }
+
+  /** Drops tabs that were removed from the room, and sends the remaining colluders their sets. */
+  purge(removed: readonly NodeId[]): void {
+    for (const [run, plans] of this.#runs) {
+      const colluders = removed.filter((node) => typeof plans.get(node) === 'number');
+      for (const node of colluders) plans.set(node, null);
+      if (colluders.length > 0) this.#announce(run, plans);
+    }
+  }
+
+  /** Sends the sets again in every run in which `node` is registered. If it has stopped colluding, it refuses and is dropped. */
+  verify(node: NodeId): void {
+    for (const [run, plans] of this.#runs)
+      if (typeof plans.get(node) === 'number') this.#announce(run, plans);
   }
 
   #announce(run: RunId, plans: Map<NodeId, number | null>): void {

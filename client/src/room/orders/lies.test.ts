@@ -268,6 +268,62 @@ describe('an order to lie', () => {
     expect(clubOf(eve)).toEqual(['eve']);
   });
 
+  describe('to collude ends for the remaining member', () => {
+    beforeEach(() => {
+      for (const who of [eve, mia]) lie(who, who, 'colluding');
+      told = [];
+    });
+
+    test('when a lost withdrawal is retried, and the retries stop once it is acknowledged', () => {
+      lost.add(host.node);
+      end(mia, mia);
+      at(mia).refreshCollusion();
+      lost.clear();
+      at(mia).refreshCollusion();
+      expect(told).toEqual(['mia pbft truth', 'eve pbft truth']);
+      recipients = [];
+      at(mia).refreshCollusion();
+      expect(recipients).toEqual([]);
+    });
+
+    test('when the host returns after only a co-host received the withdrawal', () => {
+      const hostTab = at(host);
+      tabs.delete(host.node);
+      end(mia, mia);
+      tabs.set(host.node, hostTab);
+      at(mia).refreshCollusion();
+      expect(told).toEqual(['mia pbft truth', 'eve pbft truth']);
+    });
+
+    test('when its partner reloads before the withdrawal is delivered', () => {
+      lost.add(host.node);
+      end(mia, mia);
+      lost.clear();
+      sit(mia);
+      at(host).linkUp(mia.node);
+      expect(told).toEqual(['mia pbft truth', 'eve pbft truth']);
+    });
+
+    test('when its partner is removed from the room, and resumes after readmission', () => {
+      version = changed(version, host, { kind: 'remove', node: mia.node });
+      lost.add(mia.node);
+      at(host).follow(version.document);
+      expect(told).toEqual(['eve pbft truth']);
+      version = changed(version, host, { kind: 'readmit', node: mia.node });
+      lost.clear();
+      at(mia).refreshCollusion();
+      expect(clubOf(eve)).toEqual(['eve', 'mia']);
+    });
+
+    test('when it reports a removed partner to a host that has reloaded', () => {
+      version = changed(version, host, { kind: 'remove', node: mia.node });
+      tabs.delete(mia.node);
+      sit(host);
+      at(eve).refreshCollusion();
+      expect(told).toEqual(['eve pbft truth']);
+    });
+  });
+
   test('to collude is not registered for a tab without a server, or at a student', () => {
     const order = { kind: 'collude', run: 'pbft', plan: 1, members: [] } as const;
     expect(ask((done) => at(host).obey(person().node, order, done))).toBe('unknown-node');

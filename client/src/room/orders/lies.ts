@@ -45,6 +45,8 @@ export class Lies {
   readonly #away: Set<NodeId>;
   /** The lies that were saved last, as text. */
   #saved: string;
+  /** Runs in which the host has not acknowledged this node's withdrawal from collusion. The symbol identifies the latest withdrawal. */
+  readonly #withdrawals = new Map<RunId, symbol>();
   readonly #registry = new CollusionRegistry((node, order, done) => this.#send(node, order, done));
 
   constructor(context: LiesContext) {
@@ -162,6 +164,8 @@ export class Lies {
     // Another tab that gave this order tells everybody by itself.
     if (by === self) this.#recantOwn();
     if (isSamePlan) return done(null);
+    if (collusionPlan(spec) === null) this.#withdrawals.set(run.id, Symbol());
+    else this.#withdrawals.delete(run.id);
     if (by === self) return this.#register(run, () => done(null));
     // Another tab's order has a deadline, so its reply must not wait for a second round trip.
     this.#register(run, () => undefined);
@@ -191,19 +195,26 @@ export class Lies {
       plan: collusionPlan(spec),
       members: spec?.club ?? [],
     } as const;
-    this.#send(registry, order, settled);
+    const withdrawal = this.#withdrawals.get(run.id);
+    this.#send(registry, order, (error) => {
+      // A co-host's acknowledgement is not enough: the host may return with this node still in its registry.
+      const isAcknowledged = error === null && registry === version?.document.host;
+      if (isAcknowledged && this.#withdrawals.get(run.id) === withdrawal) this.#withdrawals.delete(run.id);
+      settled();
+    });
   }
 
-  /** Registers this node again in every run in which it colludes. Call it periodically. */
+  /** Registers this node again in every run in which it colludes, and retries unacknowledged withdrawals. Call it periodically. */
   refreshCollusion(): void {
     for (const run of runsOn(this.#document))
-      if (this.#ownLies(run.id).includes('colluding')) this.#register(run, () => undefined);
+      if (this.#ownLies(run.id).includes('colluding') || this.#withdrawals.has(run.id))
+        this.#register(run, () => undefined);
   }
 
   #acceptRegistration(run: RunEntry, from: NodeId, order: Registration, done: Done): void {
     if (!this.#isDirecting) return done(new QuorateError('not-host', 'Register with the host or a co-host.'));
     const problem = lieProblem(run, from, 'colluding');
-    if (problem === null) this.#registry.register(run, from, order);
+    if (problem === null) this.#registry.register(run, from, order, this.#document?.removed ?? []);
     done(problem);
   }
 
@@ -335,6 +346,8 @@ export class Lies {
     // Either end of the link may have reloaded and lost its registry.
     if (this.#isDirecting || roleOf(this.#context.version(), node) !== 'student') this.refreshCollusion();
     if (!this.#isDirecting) return;
+    // A tab that has reloaded no longer retries its withdrawal.
+    this.#registry.verify(node);
     for (const lie of this.#lies)
       if (lie.node === node && runOn(this.#document, lie.run) !== null)
         this.#tell(lie, true, () => this.#save(reported));
@@ -347,9 +360,12 @@ export class Lies {
   }
 
   /** The room document is another one: who lied in a run that has ended is honest again. */
-  follow({ runs }: RoomDocument): void {
+  follow({ runs, removed }: RoomDocument): void {
     this.#recantOwn();
     this.#registry.retain(runs.filter(({ running }) => running));
+    this.#registry.purge(removed);
+    for (const id of this.#withdrawals.keys())
+      if (!runs.some((run) => run.id === id && run.running)) this.#withdrawals.delete(id);
     const ended = new Set(runs.filter(({ running }) => !running).map(({ id }) => id));
     const left = this.#lies.filter(({ run }) => !ended.has(run));
     if (left.length === this.#lies.length) return;
