@@ -22,8 +22,9 @@ const linkFaults = [
   }),
 ] as const;
 
-/** Slower, and a clock stands still for all that anybody sees. */
-const clockRate = v.pipe(v.number(), v.minValue(0.001), v.maxValue(10));
+/** Range of a clock's rate, for one fault and for all faults on a node combined. A slower clock would appear stopped. */
+export const clockRateRange = { min: 0.001, max: 10 } as const;
+const clockRate = v.pipe(v.number(), v.minValue(clockRateRange.min), v.maxValue(clockRateRange.max));
 
 /**
  * A fault of the lab on messages from one node to another, either of them `'*'`. Rates are chances from 0 to 1, 1 when

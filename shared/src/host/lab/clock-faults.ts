@@ -1,5 +1,5 @@
 import type { ClockBound, NodeId } from '../../core/index.js';
-import { anyNode, type FaultEntry } from '../../faults/index.js';
+import { anyNode, clockRateRange, type FaultEntry } from '../../faults/index.js';
 import type { LabClock } from './lab-clock.js';
 
 /** Which faults have moved the clock, and at what rate it goes for them. */
@@ -43,6 +43,8 @@ export class ClockFaults {
       done.add(id);
     }
     this.#done = done;
+    // An unbounded product can underflow to 0, or put timers outside the range of times that trace events allow.
+    rate = Math.min(Math.max(rate, clockRateRange.min), clockRateRange.max);
     if (rate !== this.#rate) this.#clock.setPace(rate);
     this.#rate = rate;
   }

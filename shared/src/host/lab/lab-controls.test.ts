@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type FaultInput, parseFault } from '../../faults/index.js';
 import { findProtocol } from '../../registry.js';
 import { Lab, type LabNode, labRun, messageFrame } from '../../sim/testing/index.js';
+import { readEvent } from '../../trace/schema.js';
 import { inboxBytesMax, sleptMs, slowMotionTransitMs } from '../limits.js';
 
 function setFaults(node: LabNode, ...faults: FaultInput[]): void {
@@ -414,6 +415,26 @@ describe('a node’s own clock', () => {
     expect(lab.nodes.map((node) => node.seen('timeout').length)).toEqual([1, 0]);
     expect(lab.node(1).seen('clockJumped')).toEqual([]);
   });
+
+  it.each([
+    { rate: 0.01, count: 50, limit: 0.001 },
+    { rate: 0.001, count: 128, limit: 0.001 },
+    { rate: 10, count: 3, limit: 10 },
+  ])(
+    'runs at rate $limit and emits valid events under $count faults of rate $rate',
+    ({ rate, count, limit }) => {
+      const lab = new Lab({ nodes: 1 }).start();
+      const node = lab.node(1);
+      node.do([{ type: 'setTimer', timer: 'earlier', afterMs: 5_000 }]);
+      lab.run(20);
+      setFaults(node, ...Array.from({ length: count }, () => ({ kind: 'clock', node: 'n1', rate }) as const));
+      node.do([{ type: 'setTimer', timer: 'later', afterMs: 1_000 }]);
+      lab.run(20);
+      expect(node.trace.map(readEvent).filter(({ kind }) => kind !== 'event')).toEqual([]);
+      const timer = node.traced('state').findLast(({ instance }) => instance === 'server')?.timers['later'];
+      expect(timer && timer.dueAtMs - timer.setAtMs).toBeCloseTo(1_000 / limit);
+    },
+  );
 
   it('hides a resume only from a server with leases whose clock is slower than the drift bound', () => {
     const protocol = findProtocol('raft');
