@@ -303,6 +303,10 @@ for (const role of ['primary', 'backup'] as const) {
         await lie({ node: liar, strategy });
         for (let i = 0; i < 4; i += 1) await commit(honest, `${strategy} ${i}`);
         if (isProvable(strategy)) await provedTo(honest, liar);
+        // A lone colluder follows the protocol, so nobody can have evidence against it.
+        if (strategy === 'colluding')
+          for (const tab of honest)
+            expect(await tab.page.evaluate(() => window.quorate.evidence())).toEqual([]);
         await stop();
       });
     }
