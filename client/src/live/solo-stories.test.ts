@@ -9,7 +9,7 @@ import { reducers } from '../views/reducers.js';
 import { Screen } from '../views/screen.js';
 import { sayNow } from '../views/stage/Headline.js';
 import { halfWay, proposeHalfWay } from '../views/stage/half-way.js';
-import { drawLiars, type LiarStory } from '../views/stage/secret-liars.js';
+import { activeSecretScenario, drawLiars, type LiarStory } from '../views/stage/secret-liars.js';
 import { slowClock } from '../views/stage/slow-clock.js';
 import { splitVote } from '../views/stage/split-vote.js';
 import { SoloApp } from './solo-app.js';
@@ -138,6 +138,19 @@ test.each([
   expect(await asked(screen, topic)).toBe(answer);
   await tells(screen, 'leads', ...moments);
 });
+
+test.each(['silent', 'conspiracy'] as const)(
+  '%s: the scenario is acknowledged until its faults are cleared',
+  async (story) => {
+    const screen = await hostOf('pbft', 4);
+    const [leader = ''] = leadersOf(storyOf(screen));
+    expect(activeSecretScenario(screen)).toBeNull();
+    draw(screen, story, leader);
+    expect(await soon('the note appears', () => activeSecretScenario(screen))).toBe(story);
+    screen.act(() => screen.app.quorate.calm(screen.run));
+    await soon('the note disappears', () => activeSecretScenario(screen) === null);
+  },
+);
 
 test('best effort: a sender crashes half way, and is back without what it had said', async () => {
   const screen = await hostOf('best-effort', 5);

@@ -3,6 +3,10 @@ export const liesEn = {
   own: 'Lie…',
   /** On the host's screen; who it is only their own phones say. */
   draw: { liar: 'A secret liar', silent: 'One is silent in secret', conspiracy: 'Liars who conspire' },
+  scenarioActive: {
+    silent: 'One node is secretly silent. Submit a command and watch the messages to find it.',
+    conspiracy: 'Some nodes are secretly colluding. Submit a command to see the effect.',
+  },
   holdToRead: 'Hold to read your secret',
   youAreHonest: 'You are honest. Whom do you suspect?',
   youLie: (how: string) => `You lie: ${how}.`,

@@ -8,6 +8,10 @@ export const liesKo: typeof liesEn = {
     silent: '한 명이 몰래 침묵',
     conspiracy: '서로 짠 거짓말쟁이들',
   },
+  scenarioActive: {
+    silent: '노드 하나가 몰래 침묵하고 있습니다. 명령을 보낸 뒤 메시지를 보고 찾아보세요.',
+    conspiracy: '일부 노드가 몰래 공모하고 있습니다. 명령을 보내 어떻게 되는지 확인해 보세요.',
+  },
   holdToRead: '누르고 있으면 내 비밀이 보입니다',
   youAreHonest: '정직합니다. 누가 의심스러운가요?',
   youLie: (how) => `거짓말쟁이입니다: ${how}`,

@@ -19,6 +19,7 @@ import { Legend } from './Legend.js';
 import { Unsafe } from './Membership.js';
 import { PaceMark } from './PaceMark.js';
 import { Ring } from './Ring.js';
+import { SecretFaultNote } from './SecretFaultNote.js';
 import { useGlide } from './use-glide.js';
 import { useIslands, useSteady } from './use-islands.js';
 
@@ -58,6 +59,7 @@ export function Cluster() {
       <Unsafe />
       <LeftAlone members={members} />
       <BackAsNew />
+      <SecretFaultNote />
       <div
         class="arena"
         ref={ref}

@@ -1,6 +1,7 @@
 import type { Strategy } from '@quorate/shared/faults';
 import { tooMany } from '../../story/index.js';
 import { sayWords } from '../ask/go-on.js';
+import { knownLies } from '../ask/known-lies.js';
 import { comesTo } from '../ask/stops.js';
 import { quorumOf } from '../quorum.js';
 import type { Screen } from '../screen.js';
@@ -41,6 +42,15 @@ export async function drawLiars(screen: Screen, story: LiarStory, leader: string
       return lie([leader, ...club], 'colluding');
     }
   }
+}
+
+/** Returns the scenario started on this screen while its fault is active and still secret, or null. Reads signals. */
+export function activeSecretScenario(screen: Screen): 'silent' | 'conspiracy' | null {
+  const story = screen.story.value;
+  if ((story !== 'silent' && story !== 'conspiracy') || screen.store.past.shown.value !== null) return null;
+  const { secret, areApart } = knownLies(screen);
+  const strategy = story === 'silent' ? 'silent' : 'colluding';
+  return !areApart && [...secret.values()].flat().includes(strategy) ? story : null;
 }
 
 function drawn(nodes: readonly string[], count: number): readonly string[] {
