@@ -27,7 +27,7 @@ const folders = {
 
 const help = `npm run survivors -- --folder NAME [--files NAME,NAME] [--texts] [--workers N]
 
-Changes a folder's code in one place at a time (a condition turned round, a call left out, a bound moved by one)
+Changes a folder's code in one place at a time (a negated condition, an emptied block, a bound moved by one)
 and runs the folder's own unit tests each time. Prints which share of these mutants they kill, file by file, and
 each survivor: where it is, what was there, what stood there instead.
 
