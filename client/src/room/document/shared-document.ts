@@ -25,8 +25,10 @@ import {
 const ownChangesMax = 64;
 /** Refused versions and changes that are remembered. */
 const refusedMax = 32;
-/** Own changes that wait for their turn. */
+/** Maximum number of queued changes per requesting tab. */
 const waitingMax = 64;
+/** Rate limit for the changes that any student may request. Each one is broadcast, and can overtake a co-host's concurrent change. */
+const ownNodeChangeLimits = { messagesMax: 16, messagesPerSecond: 1 } as const;
 /** Others' versions may come while one's own is being signed; then it is made again on top of theirs. */
 const triesMax = 16;
 /** After so long no copy of what was told before is under way any more, over however many links. Real ms. */
@@ -87,6 +89,7 @@ export class SharedDocument {
   #inForceSinceMs: number;
   #own: readonly OwnChange[] = [];
   readonly #changing = new InOrder(waitingMax);
+  readonly #ownNodeChanges = new PeerBudgets(ownNodeChangeLimits);
   /** A version of another host came while this tab had none: the server, or the link, has led it astray. */
   #isAstray = false;
 
@@ -156,16 +159,20 @@ export class SharedDocument {
    * the change can't be made, and where this tab can't sign.
    */
   change(change: Change, by: NodeId, done: Done): void {
-    const isTaken = this.#changing.add((ended) =>
+    const isLimited =
+      (change.kind === 'reveal' || change.kind === 'recant') && roleOf(this.#version, by) === 'student';
+    if (isLimited && !this.#ownNodeChanges.spend(by, this.#options.dateMs()))
+      return done(new QuorateError('busy', 'Too many requests from this tab. Try again in a few seconds.'));
+    const make = (ended: () => void): void =>
       this.#make(change, by, triesMax, (error) => {
         try {
           done(error);
         } finally {
           ended();
         }
-      }),
-    );
-    if (!isTaken) done(new QuorateError('busy', 'Too many changes of the room wait. Try again.'));
+      });
+    if (!this.#changing.add(make, by))
+      done(new QuorateError('busy', 'Too many changes of the room wait. Try again.'));
   }
 
   #make(change: Change, by: NodeId, triesLeft: number, done: Done): void {

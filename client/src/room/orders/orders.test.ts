@@ -269,7 +269,7 @@ describe('the tab that decides', () => {
     expect(decider.done).toEqual([]);
   });
 
-  test('carries out so many at one time, and then says that it is busy', () => {
+  test('limits the commands in progress per sender', () => {
     const decider = sit(host, base);
     agreement = null;
     const slow: Order = {
@@ -278,6 +278,7 @@ describe('the tab that decides', () => {
     };
     for (let i = 0; i < 64; i += 1) expect(answerTo(decider, ada, slow)).toBe('no answer');
     expect(answerTo(decider, ada, slow)).toBe('busy');
+    expect(answerTo(decider, eve, { type: 'answer', answer: { serial: 1, choice: 0 } })).toBe('ok');
     agree('crashed');
     expect(answerTo(decider, ada, crash)).toBe('ok');
   });

@@ -29,7 +29,7 @@ const stepSentences = {
   'nothing-waits': 'No such message or timer waits there any more.',
   'not-first': 'Another message of the same sender comes first: channels keep their order.',
 } as const;
-/** Orders of others that are being carried out at one time. */
+/** Maximum number of commands in progress per sending tab. */
 const underWayMax = 64;
 /** Interval at which a reply that a full link has refused is sent again. Real ms. */
 const replyRetryMs = 250;
@@ -62,7 +62,8 @@ type Received = Extract<SystemMessage, { type: 'order' | 'ordered' }>;
 export class Orders {
   readonly #context: OrdersContext;
   readonly #unanswered: Unanswered;
-  #underWay = 0;
+  /** Number of commands in progress, by sender. Senders with none have no entry. */
+  readonly #underWay = new Map<NodeId, number>();
 
   constructor(context: OrdersContext) {
     this.#context = context;
@@ -121,15 +122,15 @@ export class Orders {
         id: message.id,
         error: error === null ? null : { code: error.code, message: error.message.slice(0, 512) },
       });
-    if (this.#underWay >= underWayMax) {
+    if ((this.#underWay.get(from) ?? 0) >= underWayMax) {
       reply(new QuorateError('busy', 'This tab has too many orders to carry out. Try again.'));
       return;
     }
-    this.#underWay += 1;
+    this.#countUnderWay(from, 1);
     // Some commands have no timeout at their sender, so the reply is retried until the link accepts it or goes down.
     const carriedOut: Done = (error) => {
       if (reply(error) === 'overflow') scheduler.after(replyRetryMs, () => carriedOut(error));
-      else this.#underWay -= 1;
+      else this.#countUnderWay(from, -1);
     };
     // The version that gives them the right, or begins the run, may have come just before, and is still being checked.
     this.#context.document.settled(() => this.#carryOut(from, message.order, carriedOut));
@@ -138,6 +139,12 @@ export class Orders {
   /** The link to a tab is gone: its orders won't be answered. */
   linkLost(peer: NodeId): void {
     this.#unanswered.linkLost(peer);
+  }
+
+  #countUnderWay(sender: NodeId, delta: number): void {
+    const count = (this.#underWay.get(sender) ?? 0) + delta;
+    if (count === 0) this.#underWay.delete(sender);
+    else this.#underWay.set(sender, count);
   }
 
   #give(to: NodeId, order: Order, done: Done): void {

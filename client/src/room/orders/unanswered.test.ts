@@ -60,8 +60,10 @@ describe('an order', () => {
     expect(answers).toEqual(['done']);
   });
 
-  test('is refused where too many wait already', () => {
+  test('is refused when too many await a reply from the same tab', () => {
     for (let i = 0; i < 257; i += 1) give('n1');
     expect([sent.length, answers.length, answers[0]]).toEqual([256, 1, expect.stringContaining('busy')]);
+    give('n2');
+    expect(sent.at(-1)?.to).toBe('n2');
   });
 });

@@ -7,7 +7,7 @@ import type { Done } from '../tools/done.js';
 
 /** A node that has not answered an order by then will not. Real ms. */
 const answerWithinMs = 5_000;
-/** Orders that wait for an answer at one time. */
+/** Maximum number of commands awaiting a reply, per recipient: a tab that never replies must not block commands to others. */
 const ordersMax = 256;
 
 /** Why an order was not carried out, as it travels. */
@@ -33,7 +33,7 @@ export class Unanswered {
 
   /** Orders `to`, which is linked, to do something; answers with what it says, or `unreachable` when no answer comes. */
   give(to: NodeId, order: Order, done: Done): void {
-    if (this.#waiting.size >= ordersMax)
+    if ([...this.#waiting.values()].filter((order) => order.to === to).length >= ordersMax)
       return done(new QuorateError('busy', 'Too many orders wait for an answer. Try again in a moment.'));
     this.#lastId += 1;
     const id = this.#lastId;

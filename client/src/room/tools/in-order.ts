@@ -1,29 +1,38 @@
 type Task = (ended: () => void) => void;
 
-/** Runs tasks one after the other, each until it calls `ended`; it holds at most so many, the one that runs included. */
+/**
+ * Runs tasks one at a time, each until it calls `ended`. Each sender has its own bounded FIFO queue and senders are served
+ * round-robin, so one sender cannot crowd out another.
+ */
 export class InOrder {
-  readonly #tasksMax: number;
-  readonly #waiting: Task[] = [];
+  readonly #tasksPerSenderMax: number;
+  /** Non-empty queues in the order in which they are served. The running task stays in its queue until it ends. */
+  readonly #queues = new Map<string, Task[]>();
   #isRunning = false;
 
-  constructor(tasksMax: number) {
-    this.#tasksMax = tasksMax;
+  constructor(tasksPerSenderMax: number) {
+    this.#tasksPerSenderMax = tasksPerSenderMax;
   }
 
-  /** Answers false, and does not run it, where there are too many. */
-  add(task: Task): boolean {
-    if (this.#waiting.length + Number(this.#isRunning) >= this.#tasksMax) return false;
-    this.#waiting.push(task);
+  /** Returns false, without running the task, if the sender's queue is full. */
+  add(task: Task, sender = ''): boolean {
+    const queue = this.#queues.get(sender) ?? [];
+    if (queue.length >= this.#tasksPerSenderMax) return false;
+    queue.push(task);
+    this.#queues.set(sender, queue);
     this.#runNext();
     return true;
   }
 
   #runNext(): void {
-    if (this.#isRunning) return;
-    const task = this.#waiting.shift();
-    if (task === undefined) return;
+    const [next] = this.#queues;
+    if (this.#isRunning || next === undefined) return;
+    const [sender, queue] = next;
     this.#isRunning = true;
-    task(() => {
+    queue[0]?.(() => {
+      queue.shift();
+      this.#queues.delete(sender);
+      if (queue.length > 0) this.#queues.set(sender, queue);
       this.#isRunning = false;
       this.#runNext();
     });

@@ -59,14 +59,18 @@ describe('what a node tells as a server', () => {
     expect(admitted({ ...raft, group: 1, servers: ['a', 'b'] }, event('c'))).toEqual([event('c')]);
   });
 
-  test('waits among so many at most, whatever runs somebody makes up', () => {
+  test('is buffered up to a limit, and a flood evicts only the events of its sender', () => {
     const admission = new Admission();
     admission.followRuns([raft]);
     admission.admit([event('d')]);
     expect(admission.admit([event('d', 2, 'client')])).toEqual([]);
-    admission.admit(Array.from({ length: 5_000 }, (_, i) => ({ ...event('x'), run: `made up ${i}` })));
-    expect(admission.admit([event('d', 3, 'client')])).toHaveLength(1);
-    expect(admission.followRuns([{ ...raft, servers: [...voters, 'd'] }])).toEqual([]);
+    const flood = Array.from({ length: 5_000 }, (_, i) => event('x', i));
+    admission.admit(flood);
+    expect(admission.followRuns([{ ...raft, servers: [...voters, 'd', 'x'] }])).toEqual([
+      event('d'),
+      event('d', 2, 'client'),
+      ...flood.slice(-4_094),
+    ]);
   });
 
   test('may be of a message for a server that it does not have', () => {

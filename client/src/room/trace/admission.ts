@@ -1,4 +1,4 @@
-import { instancesAt, type RunId } from '@quorate/shared/core';
+import { instancesAt, type NodeId, type RunId } from '@quorate/shared/core';
 import { findFacts } from '@quorate/shared/facts';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { hasServer, type RunEntry, takesPart } from '../document/document.js';
@@ -33,7 +33,7 @@ export class Admission {
       return false;
     });
     if (early.length > 0) {
-      this.#waiting = [...this.#waiting, ...early].slice(-waitingMax);
+      this.#waiting = trimFairly([...this.#waiting, ...early]);
       // Anew, or names of runs that somebody makes up would stay for good.
       this.#behind = new Set(this.#waiting.map(tellerOf));
     }
@@ -65,6 +65,25 @@ export class Admission {
     if (type === 'lost' && report === undefined) return true;
     return takesPart(run, node) && instancesAt(protocol, hasServer(run, node)).includes(instance);
   }
+}
+
+/** Keeps at most `waitingMax` events. Drops the oldest events of the nodes that have the most, so a flood evicts only its sender's. */
+function trimFairly(events: readonly TraceEvent[]): readonly TraceEvent[] {
+  if (events.length <= waitingMax) return events;
+  const counts = new Map<NodeId, number>();
+  for (const { node } of events) counts.set(node, (counts.get(node) ?? 0) + 1);
+  const surplus = new Map<NodeId, number>();
+  let free = waitingMax;
+  for (const [node, count] of [...counts].sort(([, a], [, b]) => a - b)) {
+    const kept = Math.min(count, Math.floor(free / (counts.size - surplus.size)));
+    surplus.set(node, count - kept);
+    free -= kept;
+  }
+  return events.filter(({ node }) => {
+    const left = surplus.get(node) ?? 0;
+    surplus.set(node, left - 1);
+    return left <= 0;
+  });
 }
 
 function tellerOf({ run, node }: TraceEvent): string {
