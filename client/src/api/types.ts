@@ -306,7 +306,8 @@ export type HistoryLine = OperationLine;
 
 /**
  * The verdict on a run's rules, by the reports of all its nodes, held together. `leftOut`: the liars that are revealed, or
- * proved by what they have signed, whose reports count for nothing. `missing`: reports that this tab lacks; above 0, no `holds` is complete.
+ * proved by what they have signed, whose reports are discounted (docs/api.md has the exception).
+ * `missing`: reports that this tab lacks; above 0, no `holds` is complete.
  */
 export type Safety = Judged & {
   readonly run: string;

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { nth } from '../solo/testing/lesson.js';
 import { collusionTrial, isViolated, pbftClass, type Scenario, submit } from './testing/collusion.js';
 
 const plain: Scenario = {
@@ -51,4 +52,24 @@ test('the checker reports conflicting batches of different lengths as an agreeme
   // Both commands travel in one request, which one correct replica receives as a single null entry.
   await lesson.answer(Promise.all([submit(host, 'pizza'), submit(host, 'kimbap')]));
   lesson.until(() => isViolated(host), 3_000);
+});
+
+test('a violation remains after a correct replica turns Byzantine and reveals itself, also after a reload', async () => {
+  const { lesson, primary, backups } = await pbftClass(2);
+  const { host } = lesson;
+  for (const { id, quorate } of [primary, nth(backups, 0)])
+    await lesson.answer(quorate.lies.add(id, 'colluding'));
+  lesson.advance(100);
+  await lesson.answer(submit(host, 'pizza'));
+  lesson.until(() => isViolated(host), 3_000);
+  const { id, quorate } = nth(backups, 1);
+  await lesson.answer(quorate.lies.add(id, 'delaying'));
+  await lesson.answer(quorate.reveal(id));
+  lesson.advance(500);
+  expect(host.quorate.safety()?.leftOut).toContain(id);
+  expect(isViolated(host)).toBe(true);
+  host.close();
+  host.open();
+  lesson.advance(3_000);
+  lesson.until(() => isViolated(host) && host.quorate.safety()?.leftOut.length === 3, 5_000);
 });

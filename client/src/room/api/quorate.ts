@@ -40,6 +40,7 @@ import type {
 import type { InputsOutcome, Lab, LabOutcome } from '../../node/index.js';
 import type { Change } from '../document/changes.js';
 import {
+  hasServer,
   paceMin,
   pauseReasons,
   type RunEntry,
@@ -391,7 +392,8 @@ export class Quorate implements QuorateApi {
     // Secret liars, known to their owner or the host, must not show in what others look at.
     const revealed = run.revealed.map(({ node }) => node);
     const proved = room.trace.evidence.provedLiars(run.id);
-    return this.#safety.verdict(run, [...new Set([...revealed, ...proved])]);
+    const removed = room.document?.removed.filter((node) => hasServer(run, node));
+    return this.#safety.verdict(run, [...new Set([...proved, ...revealed])], removed);
   }
 
   trace(since?: number): readonly TraceEvent[] {

@@ -1,3 +1,4 @@
+import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
 import { SafetyRuns } from './safety-runs.js';
 
@@ -19,5 +20,40 @@ describe('the liars that the rules of a run bear', () => {
 
   it('are none where nothing is signed', () => {
     expect(borneBy('raft', {})).toBe(0);
+  });
+});
+
+describe('conflicting reports of the PBFT replicas c and d', () => {
+  function agreement(liars: readonly string[], removed: readonly string[]): string | undefined {
+    const run = { id: 'run', protocol: 'pbft', voters, options: {}, salvaged: null };
+    const at = { run: 'run', instance: 'server', life: 1, seq: 1, count: 1, clock: 1, atMs: 1, wallMs: 1 };
+    const reports = ['c', 'd'].map(
+      (node): TraceEvent => ({ ...at, type: 'applied', node, first: 1, last: 1, digest: node, report: 1 }),
+    );
+    const runs = new SafetyRuns();
+    runs.takeEvents([], [run], () => reports, 0);
+    return runs.verdict(run, liars, removed)?.rules.find(({ rule }) => rule === 'agreement')?.verdict;
+  }
+
+  it.each([
+    { liars: ['c'], removed: [] },
+    { liars: ['a', 'c'], removed: [] },
+    { liars: ['a', 'c', 'b'], removed: [] },
+    { liars: [], removed: ['c'] },
+    { liars: ['a'], removed: ['b', 'c'] },
+  ])(
+    'are discounted if c is Byzantine or removed and nothing else explains them: %j',
+    ({ liars, removed }) => {
+      expect(agreement([], [])).toBe('broken');
+      expect(agreement(liars, removed)).toBe('untold');
+    },
+  );
+
+  it.each([
+    { liars: ['a', 'b', 'c'], removed: [] },
+    { liars: ['a', 'b', 'c', 'd'], removed: [] },
+    { liars: ['a', 'b'], removed: ['c'] },
+  ])('remain a violation once more than f other replicas are Byzantine: %j', ({ liars, removed }) => {
+    expect(agreement(liars, removed)).toBe('broken');
   });
 });

@@ -40,15 +40,21 @@ export class SafetyRuns {
       if (runs.length > 0 && !runs.some((run) => run.id === id)) this.#cases.delete(id);
   }
 
-  /** The verdict on a run, without the reports of these liars; null where nothing of it was judged. */
-  verdict(run: JudgedRun, liars: readonly NodeId[]): Safety | null {
+  /**
+   * Returns the verdict on a run, or null if it was not checked. Reports of `liars` and `removed` nodes are discounted, except as
+   * `keepViolations` describes. `liars` lists proven nodes before revealed ones, each in the order in which they became known.
+   */
+  verdict(run: JudgedRun, liars: readonly NodeId[], removed: readonly NodeId[] = []): Safety | null {
     const found = this.#cases.get(run.id);
     const protocol = findFacts(run.protocol);
     if (found === undefined || protocol === null) return null;
-    const key = [...liars].sort().join(' ');
-    if (found.said?.liars !== key) found.said = { liars: key, judged: found.judge.verdict(new Set(liars)) };
     // Options cost progress under liars, never a rule: so what it bears at its best is what these rules bear.
     const borne = protocol.bears.liars?.(run.voters.length, protocol.parseOptions({})) ?? 0;
+    const key = `${liars.join()} ${removed.join()}`;
+    if (found.said?.liars !== key) {
+      const judged = found.judge.verdict(new Set([...liars, ...removed]));
+      found.said = { liars: key, judged: keepViolations(found.judge, judged, liars, borne) };
+    }
     return { ...found.said.judged, run: run.id, liarsTolerated: borne, leftOut: liars };
   }
 
@@ -58,4 +64,29 @@ export class SafetyRuns {
     for (const event of held) if (event.run === id) judge.take(event);
     this.#cases.set(id, { judge, said: null });
   }
+}
+
+/**
+ * Restores the agreement violations that are explained by the first Byzantine nodes alone. More than `tolerated` of them can make
+ * correct replicas diverge, and such a replica must not erase that by turning Byzantine or being removed afterwards. The result does
+ * not depend on when reports arrived, so a reloaded page reaches it too.
+ */
+function keepViolations(
+  judge: ReportJudge,
+  judged: Judged,
+  liars: readonly NodeId[],
+  tolerated: number,
+): Judged {
+  // Without Byzantine fault tolerance, a single Byzantine node's own reports routinely conflict with those of correct nodes.
+  if (tolerated === 0) return judged;
+  let { rules } = judged;
+  // Discount as many nodes as possible.
+  for (let count = liars.length; count > tolerated; count -= 1) {
+    const earlier = judge.verdict(new Set(liars.slice(0, count))).rules;
+    rules = rules.map((rule, i) => {
+      const isAgreement = rule.kind === 'applied' || rule.kind === 'prepared';
+      return isAgreement && rule.verdict !== 'broken' && earlier[i]?.verdict === 'broken' ? earlier[i] : rule;
+    });
+  }
+  return { ...judged, rules };
 }
