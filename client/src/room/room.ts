@@ -148,7 +148,7 @@ export class Room {
     return new SystemPlane(
       mesh,
       {
-        onMessage: (from, message, isRelayed) => this.#receive(from, message, isRelayed),
+        onMessage: (from, message) => this.#receive(from, message),
         onLabFrame: (from, frame, isBulk) => this.#lab.receive(from, frame, isBulk),
         onTraceFrame: (from, frame) => this.#trace.receive(from, frame),
         onPeer: (peer, up, left) => this.#linkChanged(peer, up, left),
@@ -432,7 +432,7 @@ export class Room {
     this.#presence.write({});
   }
 
-  #receive(from: NodeId, message: SystemMessage, isRelayed: boolean): void {
+  #receive(from: NodeId, message: SystemMessage): void {
     if (this.#isRemoved(from)) return this.#tellRemoved(from, message);
     switch (message.type) {
       case 'hello':
@@ -458,7 +458,7 @@ export class Room {
         if (this.#isKnown(from)) this.#document.offer(from, message.document, false);
         break;
       case 'tab':
-        if (message.tab.id === from) this.#hearTabs([message.tab], from, isRelayed);
+        if (message.tab.id === from) this.#hearTabs([message.tab], from);
         break;
       case 'wantSummaries':
         return this.#trace.repeatSummary();
@@ -505,10 +505,10 @@ export class Room {
     return this.#plane.peers.has(node) || this.#presence.roster.get(node) !== undefined;
   }
 
-  #hearTabs(tabs: readonly TabRecord[], from: NodeId, isRelayed = false): void {
+  #hearTabs(tabs: readonly TabRecord[], from: NodeId): void {
     for (const tab of tabs) {
       if (tab.publicKey !== null && nodeIdOf(tab.publicKey) !== tab.id) continue;
-      if (!this.#presence.hearRecord(tab, from, isRelayed)) continue;
+      if (!this.#presence.hearRecord(tab, from)) continue;
       this.#learnKey(tab);
       this.#lab.peers.lookAtPeer(tab.id);
       this.#save();

@@ -158,6 +158,8 @@ describe('a lesson', () => {
     await lesson.answer(host.quorate.reconfigure(ids.slice(0, 4), run));
     for (const tab of members.slice(2, 4)) tab.close();
     lesson.until(() => host.room.info().tabs.filter(({ presence }) => presence === 'here').length === 4);
+    // The host learns of the new configuration from the voters' next summaries.
+    lesson.until(() => host.quorate.status().voters.length === 4);
     await lesson.answer(host.quorate.salvage(run));
     const left = ids.slice(0, 2).toSorted().join();
     lesson.until(() => nth(members, 0).quorate.status().voters.toSorted().join() === left);

@@ -28,7 +28,7 @@ const tabs = v.pipe(v.array(TabRecordSchema), v.maxLength(tabsMax));
  * The messages between tabs on the system plane. `hello` opens a link; `document` and `tab` spread news, and `digest`
  * finds out where some was lost, which `news` then brings; `order` asks the tab at the other end of a link to do something to its node, or to
  * change the room, and is answered by `ordered`; `reached` says that a node has come to what the run was to pause at; `summary` tells how a
- * node is; `proofs` tell a neighbour who has been found to lie. `overlay` is the room's gossip, which carries news to every tab, and `told` carries it where all are linked.
+ * node is; `proofs` tell a neighbour who has been found to lie. `overlay` is the room's gossip, which carries news to every tab, and `told` carries it to linked tabs.
  */
 const SystemMessageSchema = v.variant('type', [
   v.object({
@@ -36,7 +36,7 @@ const SystemMessageSchema = v.variant('type', [
     document: v.nullable(SignedDocumentSchema),
     tabs,
   }),
-  /** News from its origin to all, where it is linked to all. */
+  /** A broadcast, sent by its origin directly to a linked tab. */
   v.object({ type: v.literal('told'), payload: v.pipe(v.instance(Uint8Array), v.maxLength(64 * 1024)) }),
   /** A message of the room's gossip, which has a schema of its own. */
   v.object({ type: v.literal('overlay'), message: v.unknown() }),

@@ -17,16 +17,21 @@ const budgetLimits = {
 
 export type NewsSpreadContext = OverlayRoom & {
   readonly send: (to: NodeId, message: GossipMessage) => void;
-  /** Sends a payload of this page to every tab. False where it is not linked to all: then it goes by gossip. */
-  readonly tellAll: (payload: Uint8Array<ArrayBuffer>) => boolean;
+  /** Sends a payload of this tab over all of its links. */
+  readonly sendToPeers: (payload: Uint8Array<ArrayBuffer>, type: News['type']) => void;
+  /** Tabs to which this one has an open link. */
+  readonly peers: ReadonlySet<NodeId>;
+  /** Whether some tab is present to which this one has no link. */
+  readonly isPartial: () => boolean;
   /** Something that a neighbour has sent, or passed on, is dropped. */
   readonly onBad: (from: NodeId, error: unknown) => void;
-  readonly onNews: (origin: NodeId, news: News, isRelayed: boolean) => void;
+  readonly onNews: (origin: NodeId, news: News) => void;
 };
 
 /**
- * Brings news to every tab: over this tab's own links if they lead to all, else by the room's gossip. News is read before it is passed
- * on, so a tab that passes on garbage is told so, and not its origin.
+ * Broadcasts to every tab: directly to linked tabs, and by gossip to the others. Gossip is not signed, so its origin can be forged;
+ * it is therefore delivered only if the origin has no link to this tab, and never in a full mesh.
+ * A payload is validated before it is forwarded, so a tab that forwards garbage is blamed, and not its origin.
  */
 export class NewsSpread {
   readonly overlay: RoomOverlay;
@@ -41,7 +46,8 @@ export class NewsSpread {
       ...context,
       onDelivery: ({ origin, payload }) => {
         const news = this.#opened.get(payload);
-        if (news !== undefined) context.onNews(origin, news, true);
+        if (news !== undefined && context.isPartial() && !context.peers.has(origin))
+          context.onNews(origin, news);
       },
     });
   }
@@ -51,8 +57,11 @@ export class NewsSpread {
     const payload = deflate(encodeSystem(news), eventWords);
     // Others notice what is left out here when they compare digests.
     if (payload.length > payloadBytesMax)
-      console.warn(`News of ${payload.length} bytes is too long to spread.`);
-    else if (!this.#context.tellAll(payload)) this.overlay.broadcast(payload);
+      return console.warn(`News of ${payload.length} bytes is too long to spread.`);
+    const { sendToPeers, peers, isPartial } = this.#context;
+    sendToPeers(payload, news.type);
+    // Without any link, the overlay queues the payload for the first neighbour.
+    if (peers.size === 0 || isPartial()) this.overlay.broadcast(payload);
   }
 
   /** Takes a gossip message of a neighbour. */
@@ -69,10 +78,10 @@ export class NewsSpread {
     }
   }
 
-  /** Takes news that came straight from its origin, which is linked to all tabs. */
+  /** Takes news that came straight from its origin. */
   receiveTold(from: NodeId, payload: Uint8Array): void {
     try {
-      this.#context.onNews(from, this.#read(from, payload), false);
+      this.#context.onNews(from, this.#read(from, payload));
     } catch (error) {
       this.#context.onBad(from, error);
     }

@@ -173,7 +173,8 @@ describe('forty tabs', () => {
     // Before announcements go, and no keepalive is due: payloads alone.
     room.world.clock.advance(1);
     expect(missed(room.present(), from, serial)).toEqual([]);
-    expect(messagesSent(room) - before).toBeLessThanOrEqual(39 + 4);
+    const directCopies = from.plane.peers.size;
+    expect(messagesSent(room) - before - directCopies).toBeLessThanOrEqual(39 + 4);
   });
 
   test('hear each other at once though all speak at the same moment, again and again', () => {

@@ -68,7 +68,7 @@ export class RoomOverlay {
   readonly #timers = new Map<string, () => void>();
   readonly #events: ProcessEvent<GossipMessage>[] = [];
   /** Broadcasts that wait for the first neighbour. */
-  readonly #waiting: Uint8Array[] = [];
+  readonly #waiting: Uint8Array<ArrayBuffer>[] = [];
   #isStepping = false;
   #isStopped = false;
 
@@ -84,8 +84,13 @@ export class RoomOverlay {
     return this.#state.kind === 'overlay' && this.#state.membership.active.length === 0;
   }
 
+  /** Payloads that are queued until there is a neighbour, oldest first. */
+  get queued(): readonly Uint8Array<ArrayBuffer>[] {
+    return this.#waiting;
+  }
+
   /** Tells it to every tab, once there is a neighbour. A payload of more than `payloadBytesMax` is none. */
-  broadcast(payload: Uint8Array): void {
+  broadcast(payload: Uint8Array<ArrayBuffer>): void {
     if (payload.length > payloadBytesMax) throw new RangeError(`a payload of ${payload.length} bytes`);
     this.#waiting.push(payload);
     if (this.#waiting.length > waitingMax) this.#waiting.shift();

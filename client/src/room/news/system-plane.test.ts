@@ -1,4 +1,4 @@
-import { deflate, encodeValue, valueLimits } from '@quorate/shared/wire';
+import { deflate, encodeValue, eventWords, valueLimits } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
 import type { Lane, Mesh, MeshListener } from '../../mesh/index.js';
 import { VirtualClock } from '../../mesh/virtual-network.js';
@@ -97,7 +97,8 @@ const summary = (n: number): News => ({
 test('news that is long goes deflated, and comes in whole and in order', () => {
   const { a, b } = neighbours();
   for (let n = 0; n < 10; n += 1) a.made.spread(summary(n));
-  expect(a.sent).toHaveLength(10);
+  // Each goes over the link, and as gossip for the tabs beyond it.
+  expect(a.sent).toHaveLength(20);
   for (const { lane, frame } of a.sent) {
     expect(lane).toBe('control');
     expect(frame.length).toBeLessThan(600);
@@ -114,9 +115,9 @@ test('traces go in bulk, and are not looked at here', () => {
   expect(b.traces).toEqual([Uint8Array.of(1, 2, 3)]);
 });
 
-/** Gossip of the first tab, with any payload. */
+/** Gossip of a tab that is linked to neither plane, with any payload. */
 function gossipOf(sequence: number, payload: Uint8Array): Uint8Array<ArrayBuffer> {
-  const message = { origin: own, incarnation: 1, sequence, payload };
+  const message = { origin: 'tab3'.padEnd(26, 'a'), incarnation: 1, sequence, payload };
   return encodeSystem({ type: 'overlay', message: { type: 'gossip', message, round: 0, isRepair: false } });
 }
 
@@ -137,8 +138,8 @@ test('news that grows without bound, or is no deflated one, is told of, goes no 
 
 test('a neighbour that passes on more than one may is told so, and what it sends beyond is dropped', async () => {
   const { a, b } = neighbours();
-  for (let serial = 1; serial <= 2_500; serial += 1) a.made.spread({ type: 'flash', node: own, serial });
-  for (const { lane, frame } of a.sent.splice(0)) b.receive(lane, frame);
+  const payload = deflate(encodeSystem({ type: 'wantSummaries' }), eventWords);
+  for (let sequence = 1; sequence <= 2_500; sequence += 1) b.receive('control', gossipOf(sequence, payload));
   expect(b.heard).toHaveLength(2_000);
   expect(b.bad[0]).toMatchObject({ code: 'too-often' });
   b.clock.advance(10_000);

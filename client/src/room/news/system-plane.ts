@@ -20,8 +20,8 @@ const planeOfTrace = 0;
 const planeOfLab = 1;
 
 export type SystemListener = {
-  /** `from`: who says it, however many links it has come over. If it `isRelayed` by gossip, no link has authenticated `from`. */
-  onMessage(from: NodeId, message: SystemMessage, isRelayed: boolean): void;
+  /** `from`: the origin. It is authenticated if it is linked to this tab; otherwise it is what the gossip claims. */
+  onMessage(from: NodeId, message: SystemMessage): void;
   onLabFrame(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean): void;
   onTraceFrame(from: NodeId, frame: Uint8Array<ArrayBuffer>): void;
   onPeer(peer: NodeId, up: boolean, left: boolean): void;
@@ -63,15 +63,19 @@ export class SystemPlane {
     this.#news = new NewsSpread({
       ...options,
       send: (to, message) => this.send(to, { type: 'overlay', message }),
-      tellAll: (payload) => this.#tellAll(payload),
+      peers: this.peers,
+      sendToPeers: (payload, type) => this.#sendToPeers(payload, type),
       onBad: (from, error) => this.refuse(from, refusalOf(error)),
-      onNews: (origin, news, isRelayed) => listener.onMessage(origin, news, isRelayed),
+      onNews: (origin, news) => listener.onMessage(origin, news),
     });
     mesh.on({
       onUp: (peer) => {
         this.peers.add(peer);
         listener.onPeer(peer, true, false);
-        if (!options.isRemoved(peer)) this.overlay.peer(peer, true);
+        if (options.isRemoved(peer)) return;
+        // Now that it is linked, the peer will ignore the gossiped copies of these.
+        for (const payload of this.overlay.queued) this.send(peer, { type: 'told', payload });
+        this.overlay.peer(peer, true);
       },
       onDown: (peer, reason) => {
         this.peers.delete(peer);
@@ -113,17 +117,13 @@ export class SystemPlane {
   /** To every other tab of the room, over as many links as it takes. */
   spread(message: News): void {
     this.#news.spread(message);
-    // Linked tabs accept this tab's record only over the link, not from gossip.
-    if (message.type === 'tab' && this.#options.isPartial())
-      for (const peer of this.peers) this.send(peer, message);
   }
 
-  #tellAll(payload: Uint8Array<ArrayBuffer>): boolean {
-    // Alone, it waits for the first neighbour.
-    if (this.peers.size === 0 || this.#options.isPartial()) return false;
+  #sendToPeers(payload: Uint8Array<ArrayBuffer>, type: News['type']): void {
     const frame = encodeSystem({ type: 'told', payload });
-    for (const peer of this.peers) this.#mesh.send(peer, 'control', frame);
-    return true;
+    // A removed tab receives only the document, from which it learns of its removal.
+    for (const peer of this.peers)
+      if (type === 'document' || !this.#options.isRemoved(peer)) this.#mesh.send(peer, 'control', frame);
   }
 
   /** In bulk: it must not go in front of anything. Answers whether it has found room. */
@@ -152,8 +152,7 @@ export class SystemPlane {
   }
 
   #dispatch(peer: NodeId, message: SystemMessage): void {
-    if (message.type !== 'overlay' && message.type !== 'told')
-      return this.#listener.onMessage(peer, message, false);
+    if (message.type !== 'overlay' && message.type !== 'told') return this.#listener.onMessage(peer, message);
     if (this.#options.isRemoved(peer)) return;
     if (message.type === 'told') this.#news.receiveTold(peer, message.payload);
     else this.#news.receive(peer, message.message);

@@ -89,11 +89,10 @@ export class Presence {
    * Merges a tab's record. Answers whether it was news of another tab. This tab's own record is never overwritten: if others
    * have a newer stamp of it, from before a reload, it is told again with a higher one.
    */
-  hearRecord(tab: TabRecord, from: NodeId, isRelayed = false): boolean {
+  hearRecord(tab: TabRecord, from: NodeId): boolean {
     const { self, peers, isHere } = this.#context;
     // Records are not signed, so only a linked tab's own link can update its record.
-    const isAuthenticated = tab.id === from && !isRelayed;
-    if (!isAuthenticated && peers.has(tab.id) && this.roster.get(tab.id) !== undefined) return false;
+    if (tab.id !== from && peers.has(tab.id) && this.roster.get(tab.id) !== undefined) return false;
     // Anybody can pass on a record that they have made up: what the walls show is believed of the tab itself alone.
     const { replayed = null, enlarged = null } = (tab.id === from ? tab : this.roster.get(tab.id)) ?? {};
     if (tab.id !== self) return this.roster.merge({ ...tab, replayed, enlarged }, isHere);

@@ -75,6 +75,20 @@ describe('who is here', () => {
   });
 });
 
+test('reported links are ignored while the server confirms a full mesh, but not once most tabs have lost the server', () => {
+  const { links, linked, told, self } = roomLinks();
+  for (const node of others(3)) linked.add(node);
+  told.set(id(0), [id(9)]);
+  const isHereWith = (listed: readonly NodeId[]): boolean => {
+    links.setMembers([self, ...listed].map(member));
+    return links.isHere(id(9));
+  };
+  expect(isHereWith(others(3))).toBe(false);
+  expect(isHereWith([id(1), id(2)])).toBe(false);
+  expect(isHereWith([id(1)])).toBe(true);
+  expect(isHereWith(others(4))).toBe(true);
+});
+
 describe('the links wished for', () => {
   test('are all up to twelve tabs, and those of the overlay beyond; those not needed any more go once the new ones are up', () => {
     const { links, linked, clock, of } = roomLinks();

@@ -133,7 +133,8 @@ export class RoomLinks {
     const { self, overlay, linked, linksOf, scheduler } = this.#context;
     const joined = this.#joinedTo(linked);
     this.#reached = joined;
-    this.#here = this.#joinedTo([...linked, ...this.#members.map(({ nodeId }) => nodeId)]);
+    const known = [...linked, ...this.#members.map(({ nodeId }) => nodeId)];
+    this.#here = this.#joinedTo(known, this.#isFullMesh() ? () => [] : linksOf);
     const isUp = (peer: NodeId): boolean => linked.has(peer);
     const countOf = (node: NodeId): number => linksOf(node).length;
     const now = scheduler.now();
@@ -185,9 +186,19 @@ export class RoomLinks {
     );
   }
 
+  /**
+   * Whether the server confirms that this tab is linked to the whole room. The links that other tabs report are then ignored, since
+   * they can be invented. The server's list counts only if half of the linked tabs are on it: the room may have lost the server.
+   */
+  #isFullMesh(): boolean {
+    const { self, linked, isRemoved } = this.#context;
+    const listed = this.#members.filter(({ nodeId }) => nodeId !== self && !isRemoved(nodeId));
+    return listed.length * 2 >= Math.max(1, linked.size) && listed.every(({ nodeId }) => linked.has(nodeId));
+  }
+
   /** These, and everybody to whom links lead from them, as their ends tell. */
-  #joinedTo(nodes: Iterable<NodeId>): ReadonlySet<NodeId> {
-    const { self, linksOf, isRemoved } = this.#context;
+  #joinedTo(nodes: Iterable<NodeId>, linksOf = this.#context.linksOf): ReadonlySet<NodeId> {
+    const { self, isRemoved } = this.#context;
     const here = new Set<NodeId>([...nodes].filter((node) => !isRemoved(node)));
     for (const node of here) {
       // This tab sees its own links. Its record of them is older.
