@@ -98,12 +98,11 @@ export class Room {
       trace: this.#trace,
       createLab: options.createLab,
     });
-    const { lab } = this.#lab;
     this.#orders = new Orders({
       ...ways,
       self,
       scheduler,
-      lab,
+      lab: this.lab,
       roster: this.#presence.roster,
       lie: (by, order, done) => this.lies.obey(by, order, done),
       take: (from, answer, done) => this.answers.take(from, answer, done),
@@ -115,7 +114,7 @@ export class Room {
         this.#presence.tellOwnRecord();
       },
     });
-    this.lies = this.#createLies(lab);
+    this.lies = this.#createLies(this.lab);
     this.answers = this.#createAnswers();
     this.#antiEntropy = new AntiEntropy({
       peers: this.#plane.peers,
@@ -192,6 +191,7 @@ export class Room {
       takesPart: () => signer !== null && !this.#document.isAstray,
       tabCount: () => this.links.tabCount,
       isHere: (node) => this.links.isHere(node),
+      isConfirmed: (node) => this.links.isConfirmed(node),
       onForget: (node) => {
         this.#trace.forget(node);
         this.lab?.forgetKey(node);
@@ -437,7 +437,7 @@ export class Room {
     switch (message.type) {
       case 'hello':
         this.lies.linkUp(from);
-        this.#hearTabs(message.tabs, from);
+        this.#hearTabs(this.#presence.acceptable(message.tabs, message.document), from);
         if (message.document !== null) this.#document.offer(from, message.document);
         this.#trace.greet(from);
         this.answers.sendPending();
@@ -449,7 +449,7 @@ export class Room {
       case 'digest':
         return this.#antiEntropy.compare(from, message);
       case 'news':
-        this.#hearTabs(message.tabs, from);
+        this.#hearTabs(this.#presence.acceptable(message.tabs, message.document), from);
         if (message.document !== null) this.#document.offer(from, message.document);
         if (message.wantsBack) this.#antiEntropy.tellNews(from, false);
         break;
@@ -526,6 +526,7 @@ export class Room {
     if (mustTell) this.#plane.spread({ type: 'document', document: version.signed });
     for (const peer of version.document.removed) this.#plane.overlay.peer(peer, false);
     this.links.update();
+    this.#presence.followRemovals(version.document.removed);
     this.#followDocument();
     this.#lookAtServer();
     this.#changed.emit();

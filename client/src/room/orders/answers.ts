@@ -150,12 +150,16 @@ export class Answers {
     if (question === null) return null;
     const { outcome, ...rest } = question;
     const asked = people().filter(({ id, watching }) => !watching && id !== question.by);
+    // The asking tab has the answers themselves; other tabs have only the unsigned records.
+    const received = new Set(this.#known()?.of.map(({ node }) => node));
+    const hasAnswered = ({ id, answered }: TabRecord): boolean =>
+      question.by === this.#context.self ? received.has(id) : answered === question.serial;
     return {
       ...rest,
       own: this.own,
       pending: this.#known()?.pending ?? null,
       asked: asked.length,
-      answered: asked.filter(({ answered }) => answered === question.serial).length,
+      answered: asked.filter(hasAnswered).length,
       counts: outcome ?? this.counts(),
       right: outcome?.right ?? null,
     };

@@ -23,6 +23,7 @@ function presence(tabCount = 2) {
     takesPart: () => true,
     tabCount: () => tabCount,
     isHere: () => true,
+    isConfirmed: () => true,
     onForget: () => undefined,
     onWrite: () => undefined,
     onTell: (own) => told.push(own),

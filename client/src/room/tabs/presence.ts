@@ -1,9 +1,10 @@
-import { type NodeId, nextCounter } from '@quorate/shared/core';
+import { equalBytes, type NodeId, nextCounter } from '@quorate/shared/core';
 import type { Enlarged, Replayed, RoomInfo, TabInfo } from '../../api/types.js';
 import type { LinkInfo, Scheduler } from '../../mesh/index.js';
+import { runsOn } from '../document/document.js';
 import { isRemoved, roleOf } from '../document/rights.js';
-import type { RoomVersion } from '../document/signed.js';
-import { Roster, type TabRecord } from './roster.js';
+import type { RoomVersion, SignedDocument } from '../document/signed.js';
+import { Roster, type TabRecord, tabsMax } from './roster.js';
 import { uniqueNames } from './unique-names.js';
 
 /** Changes of one's own record within this time go out together. Real ms. */
@@ -30,6 +31,8 @@ export type PresenceContext = {
   readonly tabCount: () => number;
   /** Whether a tab is there, this one included. */
   readonly isHere: (node: NodeId) => boolean;
+  /** Whether a link or the server confirms that a tab is there. */
+  readonly isConfirmed: (node: NodeId) => boolean;
   readonly onForget: (node: NodeId) => void;
   readonly onWrite: () => void;
   /** This tab's record is to be told to everybody. */
@@ -41,11 +44,19 @@ export class Presence {
   readonly roster: Roster;
   server: RoomInfo['server'] = 'online';
   readonly #context: PresenceContext;
+  /** Tabs in the roster that a link or the server has confirmed at some time. Any other record may be invented. */
+  readonly #verified: Set<NodeId>;
+  #removedBefore: readonly NodeId[];
   #cancelTimer: (() => void) | null = null;
 
   constructor(context: PresenceContext) {
     this.#context = context;
-    this.roster = new Roster(context.tabs, context.onForget);
+    this.#removedBefore = context.version()?.document.removed ?? [];
+    this.#verified = new Set(context.tabs.map(({ id }) => id));
+    this.roster = new Roster(context.tabs, (id) => {
+      this.#verified.delete(id);
+      context.onForget(id);
+    });
   }
 
   /** All that the room tells of its tabs. */
@@ -80,9 +91,60 @@ export class Presence {
     return this.roster.list().filter((record) => !record.watching || isHere(record.id));
   }
 
-  /** The records that are kept on disk: all but those of watching pages. */
+  /** The records that are kept on disk: those of verified tabs, except watching pages. */
   kept(): TabRecord[] {
-    return this.roster.list().filter((record) => !record.watching);
+    return this.roster.list().filter(({ id, watching }) => !watching && this.#isVerified(id));
+  }
+
+  /**
+   * After each new removal, forgets absent tabs that this one knows only from other tabs' reports, since the removed tab may
+   * have invented them. Anti-entropy restores the real ones from the tabs that have verified them.
+   */
+  followRemovals(removed: readonly NodeId[]): void {
+    const hasNew = removed.some((node) => !this.#removedBefore.includes(node));
+    this.#removedBefore = removed;
+    if (!hasNew) return;
+    for (const { id } of this.roster.list())
+      if (!this.#isVerified(id) && !this.#context.isHere(id)) this.roster.forget(id);
+  }
+
+  /**
+   * Returns the records to accept from a neighbour that has this document. With another version, it may have missed a removal and
+   * still hold records that the removed tab invented; its records of absent tabs wait for the next anti-entropy exchange.
+   */
+  acceptable(tabs: readonly TabRecord[], document: SignedDocument | null): readonly TabRecord[] {
+    const { isHere, isConfirmed } = this.#context;
+    const version = this.#context.version();
+    if (version === null || version.document.removed.length === 0) return tabs;
+    if (document !== null && equalBytes(document.signature, version.signed.signature)) return tabs;
+    return tabs.filter(({ id }) => isHere(id) || isConfirmed(id));
+  }
+
+  /** Whether a tab is known to exist: a link or the server has confirmed it, or the signed document names it. */
+  #isVerified(id: NodeId): boolean {
+    const version = this.#context.version();
+    return (
+      this.#verified.has(id) ||
+      this.#context.isConfirmed(id) ||
+      isRemoved(version, id) ||
+      roleOf(version, id) !== 'student' ||
+      runsOn(version?.document ?? null).some(({ servers }) => servers.includes(id))
+    );
+  }
+
+  /** Merges another tab's record. In a full roster, a verified tab replaces an unverified one. */
+  #merge(tab: TabRecord): boolean {
+    const { isConfirmed, isHere } = this.#context;
+    if (this.roster.get(tab.id) === undefined && this.roster.size >= tabsMax) {
+      // Invented records must not displace real ones, even those of closed tabs.
+      if (!this.#isVerified(tab.id))
+        return this.roster.merge(tab, (id) => isHere(id) || this.#isVerified(id));
+      const unverified = this.roster.list().findLast(({ id }) => !this.#isVerified(id));
+      if (unverified !== undefined) this.roster.forget(unverified.id);
+    }
+    const isNews = this.roster.merge(tab, isConfirmed);
+    if (isConfirmed(tab.id) && this.roster.get(tab.id) !== undefined) this.#verified.add(tab.id);
+    return isNews;
   }
 
   /**
@@ -90,12 +152,12 @@ export class Presence {
    * have a newer stamp of it, from before a reload, it is told again with a higher one.
    */
   hearRecord(tab: TabRecord, from: NodeId): boolean {
-    const { self, peers, isHere } = this.#context;
+    const { self, peers } = this.#context;
     // Records are not signed, so only a linked tab's own link can update its record.
     if (tab.id !== from && peers.has(tab.id) && this.roster.get(tab.id) !== undefined) return false;
     // Anybody can pass on a record that they have made up: what the walls show is believed of the tab itself alone.
     const { replayed = null, enlarged = null } = (tab.id === from ? tab : this.roster.get(tab.id)) ?? {};
-    if (tab.id !== self) return this.roster.merge({ ...tab, replayed, enlarged }, isHere);
+    if (tab.id !== self) return this.#merge({ ...tab, replayed, enlarged });
     const own = this.roster.get(self);
     // Its own words come back with every exchange of news: only what it has not said by itself is answered.
     if (own !== undefined && tab.stamp > own.stamp) this.write({}, tab.stamp);
@@ -195,7 +257,10 @@ export class Presence {
       if (left || isRemoved(version, id)) return 3;
       return role === 'co-host' || version?.document.names.some(({ node }) => node === id) ? 1 : 2;
     };
-    const nodes = this.kept().sort((a, b) => rank(a) - rank(b));
+    const nodes = this.roster
+      .list()
+      .filter(({ watching }) => !watching)
+      .sort((a, b) => rank(a) - rank(b));
     return uniqueNames(nodes.map((record) => ({ id: record.id, name: this.#nameOf(record) })));
   }
 

@@ -98,6 +98,12 @@ export class RoomLinks {
     return node === this.#context.self || this.#here.has(node);
   }
 
+  /** Whether a link or the server confirms that a tab is there, rather than another tab's report alone. */
+  isConfirmed(node: NodeId): boolean {
+    const { self, linked } = this.#context;
+    return node === self || linked.has(node) || this.#members.some(({ nodeId }) => nodeId === node);
+  }
+
   /** The names of those whom the server lists, and to whom the network gave no way: they are in no list of tabs, since nobody has heard them. */
   get unreached(): readonly string[] {
     const { self, mesh } = this.#context;

@@ -64,6 +64,10 @@ export class Roster {
     for (const record of records) this.merge(record);
   }
 
+  get size(): number {
+    return this.#records.size;
+  }
+
   get(id: NodeId): TabRecord | undefined {
     return this.#records.get(id);
   }
@@ -80,6 +84,10 @@ export class Roster {
     return true;
   }
 
+  forget(id: NodeId): void {
+    if (this.#records.delete(id)) this.#onForget(id);
+  }
+
   /** All records in the order of joining. */
   list(): TabRecord[] {
     return [...this.#records.values()].sort((a, b) => a.joinedMs - b.joinedMs || compareIds(a.id, b.id));
@@ -90,8 +98,7 @@ export class Roster {
     const byAge = gone.sort((a, b) => Number(b.left) - Number(a.left) || a.stamp - b.stamp);
     const [first] = byAge;
     if (first === undefined) return false;
-    this.#records.delete(first.id);
-    this.#onForget(first.id);
+    this.forget(first.id);
     return true;
   }
 }

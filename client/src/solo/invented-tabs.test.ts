@@ -1,0 +1,98 @@
+import { describe, expect, test } from 'vitest';
+import { encodeSystem } from '../room/news/messages.js';
+import { type TabRecord, tabsMax } from '../room/tabs/roster.js';
+import { virtualClass } from './virtual-class.js';
+import type { VirtualTab } from './virtual-tab.js';
+
+function record(id: string, change: Partial<TabRecord>): TabRecord {
+  return {
+    ...{ id, publicKey: null, name: 'Invented', browser: '', joinedMs: 0, stamp: 2 ** 47, links: [] },
+    ...{ watching: false, hidden: false, left: false, answered: 0, replayed: null, enlarged: null },
+    lab: 'idle',
+    ...change,
+  };
+}
+
+/** Sends records of tabs that do not exist, and claims to be linked to them. */
+function invent(attacker: VirtualTab, to: VirtualTab, count: number, answered = 0): void {
+  const ids = Array.from({ length: count }, (_, i) => {
+    const letters = [...String(i).padStart(3, '0')].map((digit) => 'abcdefghjk'.charAt(Number(digit)));
+    return `${attacker.id.slice(0, 1)}${letters.join('')}${attacker.id.slice(4)}`;
+  });
+  const own = record(attacker.id, { name: attacker.name, links: [to.id, ...ids] });
+  for (const tabs of [[own], ids.map((id) => record(id, { answered }))])
+    attacker.mesh.send(
+      to.id,
+      'control',
+      encodeSystem({ type: 'news', document: null, tabs, wantsBack: false }),
+    );
+}
+
+const idsAt = ({ quorate }: VirtualTab): string[] => quorate.room().tabs.map(({ id }) => id);
+
+function classOfThree() {
+  const lesson = virtualClass(3, 1, { isFast: true });
+  lesson.advance(1_000);
+  return { lesson, host: lesson.host, ada: lesson.tab(1), eve: lesson.tab(2) };
+}
+
+describe.each(['online', 'offline'] as const)('with the server %s', (server) => {
+  test('the asking tab counts only the answers that it has received', async () => {
+    const { lesson, host, ada, eve } = classOfThree();
+    await lesson.answer(host.quorate.questions.ask({ topic: 'own', about: ['Lunch?'], choices: ['a', 'b'] }));
+    lesson.advance(1_000);
+    await lesson.answer(ada.quorate.questions.answer(0));
+    lesson.advance(1_000);
+    host.room.setServer(server);
+    invent(eve, host, 20, host.quorate.room().question?.serial);
+    lesson.advance(100);
+    expect(host.quorate.room().question?.answered).toBe(1);
+  });
+});
+
+test('invented records disappear from every tab after a removal, also after a reload', async () => {
+  const { lesson, host, ada, eve } = classOfThree();
+  invent(eve, host, 20);
+  lesson.until(() => idsAt(ada).length === 23);
+  ada.close();
+  await lesson.answer(host.quorate.members.remove(eve.id));
+  ada.open();
+  lesson.advance(20_000);
+  for (const tab of [host, ada]) expect(idsAt(tab)).toEqual([host.id, ada.id]);
+});
+
+test('a tab that has missed the removal does not bring invented records back', async () => {
+  const { lesson, host, ada, eve } = classOfThree();
+  invent(eve, host, 20);
+  lesson.advance(100);
+  await lesson.answer(host.quorate.members.remove(eve.id));
+  invent(ada, host, 20);
+  lesson.advance(100);
+  expect(idsAt(host)).toHaveLength(2);
+});
+
+test('a late joiner regains the record of a real closed tab after a removal', async () => {
+  const lesson = virtualClass(4, 1, { isFast: true });
+  const [ada, eve, late] = [lesson.tab(1), lesson.tab(2), lesson.tab(3)];
+  for (const tab of [ada, late]) tab.close();
+  late.clearStorage();
+  lesson.advance(15_000);
+  late.open();
+  lesson.advance(5_000);
+  await lesson.answer(lesson.host.quorate.members.remove(eve.id));
+  lesson.advance(15_000);
+  expect(idsAt(late)).toContain(ada.id);
+});
+
+test('a roster full of invented records keeps closed tabs and admits a new one', () => {
+  const { lesson, host, ada, eve } = classOfThree();
+  ada.close();
+  lesson.advance(15_000);
+  invent(eve, host, tabsMax - 2);
+  lesson.advance(200);
+  expect(idsAt(host)).toHaveLength(tabsMax);
+  expect(idsAt(host)).toContain(ada.id);
+  const wall = lesson.watch();
+  lesson.advance(1_000);
+  expect(idsAt(host)).toEqual(expect.arrayContaining([ada.id, wall.id]));
+});
