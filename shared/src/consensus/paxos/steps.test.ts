@@ -223,7 +223,7 @@ test('a proposer that is pre-empted waits longer each time, up to a bound, and b
       // Neither an older ballot's refusal counts, nor that of a node which accepts nothing, nor one that leaves no number above it.
       [deliver('c', { type: 'refused', ballot: ballot + 3, promised: ballot + 5 }), []],
       [deliver('d', { type: 'refused', ballot, promised }), []],
-      [deliver('c', { type: 'refused', ballot, promised: ballot + 2 ** 32 + 1 }), []],
+      [deliver('c', { type: 'refused', ballot, promised: 2 ** 47 }), []],
       [
         deliver('c', { type: 'refused', ballot, promised }),
         [`pre-empted, ballot ${ballot}, promised ${promised}, from c`, `ballot in ${ms} ms`],
