@@ -78,12 +78,11 @@ export class Room {
 
   constructor(options: RoomOptions) {
     const { self, mesh, page, introduce } = options;
-    const { scheduler } = page;
     this.#options = options;
     this.#secrets = { lies: options.lies, answers: options.answers };
     this.self = self;
     this.page = page;
-    this.#unproven = logUnproven(mesh, () => scheduler.dateMs());
+    this.#unproven = logUnproven(mesh, () => page.scheduler.dateMs());
     this.#document = this.#createDocument();
     this.#plane = this.#createPlane();
     this.links = this.#createLinks();
@@ -101,7 +100,7 @@ export class Room {
     this.#orders = new Orders({
       ...ways,
       self,
-      scheduler,
+      scheduler: page.scheduler,
       lab: this.lab,
       roster: this.#presence.roster,
       lie: (by, order, done) => this.lies.obey(by, order, done),
@@ -122,7 +121,7 @@ export class Room {
       tabs: () => this.#presence.told(),
       send: (to, message) => this.#plane.send(to, message),
     });
-    this.#introductions = new Introductions(introduce, () => scheduler.now());
+    this.#introductions = new Introductions(introduce, () => page.scheduler.now());
     this.#begin();
   }
 
@@ -196,6 +195,7 @@ export class Room {
         this.#trace.forget(node);
         this.lab?.forgetKey(node);
       },
+      sendToOwner: (tab) => this.#antiEntropy.sendRecord(tab),
       onWrite: () => this.#changed.emit(),
       onTell: (tab) => {
         if (this.#halted) return;

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { encodeSystem } from '../room/news/messages.js';
 import { type TabRecord, tabsMax } from '../room/tabs/roster.js';
+import { nth } from './testing/lesson.js';
 import { virtualClass } from './virtual-class.js';
 import type { VirtualTab } from './virtual-tab.js';
 
@@ -95,4 +96,28 @@ test('a roster full of invented records keeps closed tabs and admits a new one',
   const wall = lesson.watch();
   lesson.advance(1_000);
   expect(idsAt(host)).toEqual(expect.arrayContaining([ada.id, wall.id]));
+});
+
+test('a forged record of an unlinked tab is corrected through their common neighbours', () => {
+  const lesson = virtualClass(10, 9, { fullMeshMax: 4, isFast: true });
+  lesson.advance(30_000);
+  const seenBy = ({ quorate }: VirtualTab, { id }: VirtualTab) =>
+    quorate.room().tabs.find((tab) => tab.id === id);
+  const pairs = lesson.tabs.flatMap((target) => lesson.tabs.map((other) => ({ target, other })));
+  const pair = pairs.find(({ target, other }) => seenBy(target, other)?.link === 'indirect');
+  if (pair === undefined) expect.fail();
+  const { target, other: victim } = pair;
+  const neighbours = lesson.tabs.filter(({ id }) => seenBy(target, target)?.links?.includes(id));
+  // Tabs that are linked to the victim do not accept the forged record, so they never pass it on as their own.
+  for (const tab of neighbours) tab.mesh.want(victim.id, 'test');
+  lesson.advance(2_000);
+  const tabs = [record(victim.id, { name: 'Forged' })];
+  nth(neighbours, 0).mesh.send(
+    target.id,
+    'control',
+    encodeSystem({ type: 'news', document: null, tabs, wantsBack: false }),
+  );
+  lesson.until(() => seenBy(target, victim)?.name === 'Forged');
+  lesson.advance(12_000);
+  expect(seenBy(target, victim)?.name).toBe(victim.name);
 });

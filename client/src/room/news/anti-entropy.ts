@@ -43,6 +43,11 @@ export class AntiEntropy {
     send(to, { type: 'news', document: version()?.signed ?? null, tabs: [...tabs()], wantsBack });
   }
 
+  /** Sends a record to the neighbour that it describes. */
+  sendRecord(tab: TabRecord): void {
+    this.#context.send(tab.id, { type: 'news', document: null, tabs: [tab], wantsBack: false });
+  }
+
   #digest(): { readonly document: number; readonly tabs: number } {
     const version = this.#context.version();
     let tabs = 0;

@@ -24,6 +24,7 @@ function presence(tabCount = 2) {
     tabCount: () => tabCount,
     isHere: () => true,
     isConfirmed: () => true,
+    sendToOwner: () => undefined,
     onForget: () => undefined,
     onWrite: () => undefined,
     onTell: (own) => told.push(own),

@@ -34,6 +34,8 @@ export type PresenceContext = {
   /** Whether a link or the server confirms that a tab is there. */
   readonly isConfirmed: (node: NodeId) => boolean;
   readonly onForget: (node: NodeId) => void;
+  /** Sends a record to the linked tab that it describes. */
+  readonly sendToOwner: (tab: TabRecord) => void;
   readonly onWrite: () => void;
   /** This tab's record is to be told to everybody. */
   readonly onTell: (own: TabRecord) => void;
@@ -154,9 +156,14 @@ export class Presence {
   hearRecord(tab: TabRecord, from: NodeId): boolean {
     const { self, peers } = this.#context;
     // Records are not signed, so only a linked tab's own link can update its record.
-    if (tab.id !== from && peers.has(tab.id) && this.roster.get(tab.id) !== undefined) return false;
+    const current = this.roster.get(tab.id);
+    if (tab.id !== from && peers.has(tab.id) && current !== undefined) {
+      // The sender would keep a forged record for ever, unless its owner learns of the stamp and exceeds it.
+      if (tab.stamp > current.stamp) this.#context.sendToOwner(tab);
+      return false;
+    }
     // Anybody can pass on a record that they have made up: what the walls show is believed of the tab itself alone.
-    const { replayed = null, enlarged = null } = (tab.id === from ? tab : this.roster.get(tab.id)) ?? {};
+    const { replayed = null, enlarged = null } = (tab.id === from ? tab : current) ?? {};
     if (tab.id !== self) return this.#merge({ ...tab, replayed, enlarged });
     const own = this.roster.get(self);
     // Its own words come back with every exchange of news: only what it has not said by itself is answered.
