@@ -57,6 +57,10 @@ describe('two orders of delivery', () => {
     );
   });
 
+  it('are compared with the order that most nodes share', () => {
+    expect(referenceOf([column(2, 1), column(1, 2), column(1, 2)])).toEqual(column(1, 2));
+  });
+
   it('are held against the longest', () => {
     expect(referenceOf([column(1), column(2, 3), column(4, 5)])).toEqual(column(2, 3));
     expect(referenceOf([])).toEqual([]);

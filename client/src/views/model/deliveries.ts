@@ -80,9 +80,12 @@ function longestRising(numbers: readonly number[]): ReadonlySet<number> {
   return kept;
 }
 
-/** The column to compare the others with: of the node that has delivered most, the first of several. */
+/** Returns the column to compare the others with: the longest one and, among several, the order that most nodes share. */
 export function referenceOf(columns: readonly (readonly Delivered[])[]): readonly Delivered[] {
-  return columns
-    .map(firstDeliveries)
-    .reduce((most, column) => (column.length > most.length ? column : most), []);
+  const orders = columns.map(firstDeliveries);
+  const keys = orders.map((order) => order.map(({ id }) => id).join());
+  const ranked = orders
+    .map((order, i) => ({ order, nodes: keys.filter((key) => key === keys[i]).length }))
+    .sort((a, b) => b.order.length - a.order.length || b.nodes - a.nodes);
+  return ranked[0]?.order ?? [];
 }
