@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { signerOf } from '../client/src/live/signatures.js';
-import { createIdentity } from '../client/src/node/index.js';
+import { createVisitor } from '../client/src/node/index.js';
 import { createDocument, type RoomDocument } from '../client/src/room/document/document.js';
 import { foundRoom, type SignedDocument, type Signer } from '../client/src/room/document/signed.js';
 import { HostileTab } from './support/hostile.js';
@@ -91,7 +91,7 @@ test('students may do what the host lets them, on their screen and at the tab th
   expect((await ada.room()).students).toBe('nothing');
   for (const { lab } of (await eve.tab.room()).tabs) expect(lab).toBe('running');
 
-  await ada.page.getByRole('radio', { name: 'crash their node, or lie' }).click();
+  await ada.page.getByRole('radio', { name: 'crash their own node' }).click();
   await expect.poll(async () => (await eve.tab.room()).students).toBe('own-node');
   await does(eve.tab, 'crash()');
   await does(eve.tab, 'restart()');
@@ -282,7 +282,7 @@ async function isOver(page: Page): Promise<void> {
 }
 
 async function signer(): Promise<Signer> {
-  return signerOf(await createIdentity());
+  return signerOf(await createVisitor());
 }
 
 function founded(by: Signer, document: RoomDocument): Promise<SignedDocument> {
