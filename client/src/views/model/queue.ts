@@ -33,6 +33,8 @@ export class Queue {
   /** In which it has joined. */
   #run: string | null = null;
   #isJoining = false;
+  /** Path of the last place that this tab gave up deliberately. */
+  #released: string | null = null;
   /** A watch is set and has not fired, or is being set. */
   #isFollowing = false;
   /** Watches of before are heeded no more. */
@@ -82,7 +84,9 @@ export class Queue {
 
   async leave(): Promise<void> {
     const own = this.#own.value;
-    if (own !== null) await this.#quorate.submit({ op: 'delete', path: own.path });
+    if (own === null) return;
+    this.#released = own.path;
+    await this.#quorate.submit({ op: 'delete', path: own.path });
   }
 
   /** At another pace the same lab time is another time for people: the store is told the new one. */
@@ -117,7 +121,10 @@ export class Queue {
     const own = this.#own.value;
     // What was read before it joined says nothing of its place.
     const isNewer = own !== null && 'index' in found && found.index > own.number;
-    if (isNewer && !paths.includes(own.path)) this.#own.value = null;
+    if (!isNewer || paths.includes(own.path)) return;
+    // This read can show that the place has expired before the notice of the session's expiry arrives.
+    if (own.path !== this.#released) this.#lost.value = { number: own.number, run: this.#run };
+    this.#own.value = null;
   }
 
   #sessionMs(): number {
