@@ -44,5 +44,5 @@ test('the host signs only a few of the changes that a student requests for their
   const { version } = host.quorate.room();
   flood({ kind: 'recant', run, node: eve.id, strategies: ['silent'] }, 200);
   lesson.advance(500);
-  expect(host.quorate.room().version - version).toBe(16);
+  expect(host.quorate.room().version - version).toBe(32);
 });

@@ -28,7 +28,7 @@ const refusedMax = 32;
 /** Maximum number of queued changes per requesting tab. */
 const waitingMax = 64;
 /** Rate limit for the changes that any student may request. Each one is broadcast, and can overtake a co-host's concurrent change. */
-const ownNodeChangeLimits = { messagesMax: 16, messagesPerSecond: 1 } as const;
+const ownNodeChangeLimits = { messagesMax: 32, messagesPerSecond: 1 } as const;
 /** Others' versions may come while one's own is being signed; then it is made again on top of theirs. */
 const triesMax = 16;
 /** After so long no copy of what was told before is under way any more, over however many links. Real ms. */
