@@ -64,12 +64,12 @@ function streamFile(
         });
       })
       .on('directory', () => resolve(false))
-      .on('error', (error: Error & { readonly status: number }) => {
+      .on('error', (error: NodeJS.ErrnoException & { readonly status: number }) => {
         if (response.headersSent) return reject(error);
-        // The file can disappear between stat and open, when its headers have already been set.
+        // The file can disappear, or become a directory, between stat and open, when its headers have already been set.
         for (const name of response.getHeaderNames())
           if (!commonHeaders.includes(name)) response.removeHeader(name);
-        if (error.status >= 500) reject(error);
+        if (error.status >= 500 && error.code !== 'EISDIR') reject(error);
         else if (error.status === 412) response.writeHead(412).end();
         else resolve(false);
       })
