@@ -94,7 +94,7 @@ export const storyEn = {
   nobodyLeads: 'Nobody leads.',
   asks: (names: readonly string[]) => `${and(names)} ${names.length === 1 ? 'asks' : 'ask'} for votes.`,
   asksWhy: (reign: number, needed: number, of: number) =>
-    `Each has one vote in term ${num(reign)}. It takes ${needed} of ${of}.`,
+    `Each node votes once in term ${num(reign)}. It takes ${needed} of ${of}.`,
   leaderCrashed: (node: string) => `${node} has crashed, and nobody leads.`,
   nobodyLeadsWhy: {
     raft: 'The first whose ring runs out asks the others for their votes.',
