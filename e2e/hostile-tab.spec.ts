@@ -127,9 +127,11 @@ test('a clock at the end of all numbers stops no node from speaking @full', asyn
   await eve.send('protocol', encodeFrame({ ...late, clock: tooMuch }));
   await learns(eve, 'lab', 'malformed');
   await eve.send('protocol', encodeFrame({ ...late, clock: counterMax }));
-  await expect
-    .poll(() => honest.page.evaluate(() => window.quorate.trace().findLast(({ clock }) => clock > 0)?.clock))
-    .toBe(counterMax);
+  const latestClock = () =>
+    honest.page.evaluate(() => window.quorate.trace().findLast(({ clock }) => clock > 0)?.clock ?? 0);
+  // One message advances a Lamport clock by at most 2^32, so it cannot exhaust the counter.
+  await expect.poll(latestClock).toBeGreaterThan(2 ** 32);
+  expect(await latestClock()).toBeLessThan(2 ** 33);
   for (let value = 0; value < 3; value += 1)
     expect(await honest.submit({ op: 'put', path: '/a', value })).toMatchObject({ ok: true });
 });

@@ -37,7 +37,8 @@ export async function openInRoom(
         return false;
       }
     },
-    { polling: 50 },
+    // The test's own time limit applies: with dozens of tabs open, one can take longer than the default 30 s.
+    { polling: 50, timeout: 0 },
   );
   return page;
 }

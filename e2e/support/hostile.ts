@@ -1,6 +1,7 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import { counterMax } from '@quorate/shared/core';
 import { deflate, encodeValue } from '@quorate/shared/wire';
+import { isMark } from '../../client/src/mesh/paths/marks.js';
 import { systemVersion } from '../../client/src/room/news/messages.js';
 import { entered, type Tab } from './tabs.js';
 
@@ -80,7 +81,9 @@ export async function framesSentBy(page: Page): Promise<Uint8Array[]> {
   const messages = await page.evaluate(() =>
     (window.recordedMessages ?? []).map((message) => btoa(String.fromCharCode(...message))),
   );
-  return messages.flatMap((text) => framesIn(Buffer.from(text, 'base64')));
+  const frames = messages.flatMap((text) => framesIn(Buffer.from(text, 'base64')));
+  // The lane also carries the link's own path marks and the one-byte handover marker.
+  return frames.filter((frame) => frame.length > 1 && !isMark(frame));
 }
 
 /** The frames of the lab that stand whole in a message of a data channel. */
