@@ -2,7 +2,7 @@ import { defineConfig } from 'vitest/config';
 
 const full = process.env['QUORATE_FULL'] === '1';
 
-/** Those of the client that replace nothing global, and whose results don't depend on which have run before. */
+/** Client tests that replace no globals and do not depend on test order, so they can share a module cache. */
 const inVirtualTime = [
   'client/src/{be-node,course,exercises,recordings,story}/**/*.test.ts',
   'client/src/{solo,views/model,mesh,node}/*.test.ts',
@@ -12,7 +12,8 @@ const inVirtualTime = [
 ];
 
 export default defineConfig({
-  // 'source' makes @quorate/shared/* mean its TypeScript, so that a test never runs against a stale build.
+  // The 'source' condition resolves @quorate/shared/* to its TypeScript, so tests never run against a stale
+  // build.
   resolve: { conditions: ['source'] },
   ssr: { resolve: { conditions: ['source'], externalConditions: ['source'] } },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
@@ -20,7 +21,7 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        // Pure code, which leaves nothing behind: loading it anew for each file took longer than most tests do.
+        // This code keeps no global state, and reloading it for each file took longer than most tests.
         test: {
           name: 'pure',
           include: ['shared/{src,mutants,cli}/**/*.test.ts', ...inVirtualTime],
@@ -33,7 +34,7 @@ export default defineConfig({
           name: 'others',
           exclude: inVirtualTime,
           include: [
-            // What is left in memory is measured there.
+            // These tests measure retained memory, so they need isolation.
             'shared/fuzz/**/*.test.ts',
             'signaling-server/src/**/*.test.ts',
             'client/src/**/*.test.{ts,tsx}',

@@ -4,38 +4,41 @@ import { findInstalled } from './.tools/setup.mjs';
 
 const full = process.env['QUORATE_FULL'] === '1';
 const executablePath = process.env['QUORATE_CHROMIUM'] ?? (await findInstalled());
-// Tests that start a browser of their own take the same one.
+// Tests that launch their own browser use the same executable.
 if (executablePath) process.env['QUORATE_CHROMIUM'] = executablePath;
 // Chromium refuses to start its sandbox as root.
 const isRoot = process.getuid?.() === 0;
 
-/** Files whose tests have one page each and no race with real time: a slow machine makes them slower, and nothing else. */
-const onePage = /\/(?:alone|disk|errors-and-reflow|hidden-words|same-class|screens|story|views)\.spec\.ts$/;
+/**
+ * Test files that use a single page and do not race against real time, so a slow machine only makes them
+ * slower.
+ */
+const onePage = /\/(?:determinism|disk|errors-and-reflow|narration|offline-page|redaction|screens|views)\.spec\.ts$/;
 const noTests = ['**/dist/**', '**/bench/**'];
 
 export default defineConfig({
   testDir: './e2e',
   projects: [
-    // `npm test` runs two of these at once, before the others.
+    // `npm test` runs this project first, with two workers.
     { name: 'page', testMatch: onePage, testIgnore: noTests, outputDir: './test-results/page' },
     { name: 'room', testIgnore: [...noTests, onePage], outputDir: './test-results/room' },
   ],
   ...(full ? {} : { grepInvert: /@full/ }),
-  // A room's test runs several tabs of its own: two tests at once would measure each other's load.
+  // A room test opens several tabs, so two concurrent tests would slow each other down.
   workers: 1,
   retries: 0,
   forbidOnly: true,
-  // For a test that hangs, on a machine that has much else to do.
+  // Catches a hung test, and is long enough for a busy machine.
   timeout: full ? 300_000 : 120_000,
-  // For a run that hangs: a slow machine takes longer, and is no failure.
+  // Catches a hung run, and is long enough for a slow machine.
   globalTimeout: full ? 0 : 18 * 60_000,
-  // By default a condition is looked at once a second in the end.
+  // The default polling interval backs off to one second.
   expect: { timeout: 15_000, toPass: { intervals: [100] } },
   reporter: 'list',
   use: {
     browserName: 'chromium',
     headless: true,
-    // Actions, console and network only: pictures of five tabs cost more than the five tabs do.
+    // Trace only actions, console and network. Screenshots of five tabs cost more than the tabs themselves.
     trace: { mode: 'retain-on-failure', screenshots: false, snapshots: false },
     launchOptions: {
       ...(executablePath ? { executablePath } : {}),

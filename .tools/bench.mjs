@@ -1,4 +1,4 @@
-// npm run bench: the benchmarks, in real browsers or in virtual time.
+// npm run bench: runs the benchmarks, in real browsers or in virtual time.
 import process from 'node:process';
 import { become, bundleClient, compile } from './build.mjs';
 import { runTool } from './process.mjs';
@@ -11,7 +11,7 @@ const simulatedBenches = new Map([
   ['figure-16', 'shared/dist/cli/bench-figure-16.js'],
 ]);
 
-/** Those in real browsers that have a program of their own; all others are `main`'s. */
+/** Browser benchmarks that have their own entry point. All others are handled by `e2e/bench/main.ts`. */
 const liveBenches = new Map([
   ['detector-live', 'e2e/dist/bench/detector/main.js'],
   ['relay', 'e2e/dist/bench/relay.js'],

@@ -1,10 +1,10 @@
-// The borders between folders that project references can't draw: they keep a folder from importing what stands below
-// it, but inside one project, and past a folder's public face, the compiler lets everything through.
+// Checks the module boundaries that TypeScript's project references cannot enforce: the layering within one
+// project, and imports that bypass a folder's index.ts.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
 /**
- * Folders whose subfolders stand in an order: each imports only from those before it.
+ * Folders whose subfolders are layered. Each subfolder may import only from those listed before it.
  * @type {Readonly<Record<string, readonly string[]>>}
  */
 const orders = {
@@ -29,8 +29,8 @@ const orders = {
 };
 
 /**
- * The sentences about all imports that cross a border where there is no gate. Tests may look anywhere, and so may the
- * virtual parts that they are made of.
+ * Returns a message for each import that violates a module boundary. Tests and the simulated components that
+ * they use are exempt.
  * @param {ReadonlyMap<string, string>} files path (with /, relative to the root) → source
  */
 export function findTrespasses(files) {
@@ -46,7 +46,7 @@ export function findTrespasses(files) {
       for (const [folder, order] of Object.entries(orders)) {
         const [here, there] = [partOf(folder, file), partOf(folder, target)];
         if (order.includes(here) && order.indexOf(there) > order.indexOf(here))
-          trespasses.push(`${file} imports ${target}: ${here} stands above ${there} and must not know it`);
+          trespasses.push(`${file} imports ${target}: ${here} is a lower layer than ${there} and must not depend on it`);
       }
     }
   }
@@ -54,7 +54,7 @@ export function findTrespasses(files) {
 }
 
 /**
- * All TypeScript sources below a folder.
+ * Reads all TypeScript sources below the given folders.
  * @param {string} root
  * @param {readonly string[]} folders relative to it
  */
@@ -72,7 +72,7 @@ export function readSources(root, folders) {
 }
 
 /**
- * The folder that a file belongs to, among those that have borders.
+ * Returns the module folder that a file belongs to, or undefined if the file is in none.
  * @param {string} file
  */
 function unitOf(file) {
@@ -91,7 +91,7 @@ function relativeImports(file, source) {
 }
 
 /**
- * The subfolder of a folder that a file lies in; empty where it lies in none.
+ * Returns the direct subfolder of `folder` that contains the file, or an empty string if there is none.
  * @param {string} folder
  * @param {string} file
  */

@@ -1,4 +1,4 @@
-// Builds what is to be run, and only what has changed.
+// Incremental builds for the npm scripts.
 import { createHash } from 'node:crypto';
 import {
   existsSync,
@@ -17,7 +17,7 @@ import { pathToFileURL } from 'node:url';
 import { readRecord, root, runPackage, say, ToolError } from './process.mjs';
 
 /**
- * Compiles TypeScript projects and what they stand on (tsc itself skips what is up to date).
+ * Compiles TypeScript projects and their references. tsc skips those that are up to date.
  * @param {readonly string[]} projects folders with a tsconfig.json, such as `signaling-server`
  */
 export async function compile(...projects) {
@@ -29,7 +29,7 @@ export async function compile(...projects) {
     });
   invalidateIfIncomplete(readRecord(record) ?? [], listOutputs());
   const code = await runPackage('typescript', 'tsc', ['-b', ...projects], { output: 'stderr' });
-  if (code !== 0) throw new ToolError(`${projects.join(', ')} did not compile: see above`);
+  if (code !== 0) throw new ToolError(`${projects.join(', ')} failed to compile: see the errors above`);
   writeRecord(record, listOutputs());
 }
 
@@ -59,7 +59,7 @@ export async function bundleClient({ keepPrevious = true } = {}) {
 async function runVite(outDir) {
   say('building');
   const alone = ['--config', 'vite.alone.config.ts'];
-  // The app, the solo lab, that as one file, and the check before class.
+  // Four builds: the app, the playground, the playground as a single file, and the network check.
   for (const options of [
     ['--outDir', outDir],
     [...alone, '--outDir', outDir],
@@ -150,7 +150,8 @@ function writeRecord(file, value) {
 }
 
 /**
- * One hash over the names and contents of all source files in these places: tests, outputs and dependencies don't count.
+ * Returns one hash of the names and contents of all source files in these paths. Tests, build output and
+ * dependencies are excluded.
  * @param {readonly string[]} places files or folders; a missing one counts as empty
  */
 export function hashFiles(places) {
@@ -171,7 +172,8 @@ export function hashFiles(places) {
 }
 
 /**
- * Goes on as the given program, in this very process: signals, exit code and terminal are the program's own.
+ * Runs a compiled program in the current process, so that it receives signals and controls the terminal and
+ * exit code directly.
  * @param {string} program its compiled file, relative to the root
  * @param {readonly string[]} args
  */

@@ -22,7 +22,7 @@ function write(name, content) {
   writeFileSync(path.join(folder, name), content);
 }
 
-it('builds again when a source changes, is added or gets another name', () => {
+it('changes the source hash when a file is modified, added or renamed', () => {
   const hashes = [hashFiles([folder])];
   write('src/main.ts', 'export { };');
   hashes.push(hashFiles([folder]));
@@ -34,7 +34,7 @@ it('builds again when a source changes, is added or gets another name', () => {
   expect(new Set(hashes).size).toBe(hashes.length);
 });
 
-it('does not build again for tests, outputs and dependencies', () => {
+it('ignores tests, build output and dependencies in the source hash', () => {
   const before = hashFiles([folder, path.join(folder, 'not-there')]);
   write('src/main.test.ts', 'export {};');
   write('dist/main.js', 'export {};');

@@ -1,4 +1,4 @@
-// npm run cost: what a command costs under each protocol.
+// npm run cost: measures the cost of one command under each protocol.
 import process from 'node:process';
 import { become, compile } from './build.mjs';
 import { runTool } from './process.mjs';

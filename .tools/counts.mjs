@@ -1,9 +1,9 @@
-// How the tests are counted. A stage that can't say what it did has failed: silence is never a success.
+// Counts test results. A stage that produces no report counts as failed.
 
 /** @typedef {{ readonly passed: number, readonly failed: number }} Counts */
 
 /**
- * The counts of a stage that either holds or not: one check.
+ * Returns the counts for a stage that is a single pass-or-fail check.
  * @param {number} exitCode
  * @returns {Counts}
  */
@@ -12,7 +12,8 @@ export function countCheck(exitCode) {
 }
 
 /**
- * The counts in a Vitest JSON report. A file that broke before its tests could run counts as one failure.
+ * Returns the counts from a Vitest JSON report. A file that failed before its tests could run counts as one
+ * failure.
  * @param {unknown} report the parsed report, undefined when there is none
  * @param {number} exitCode Vitest's
  * @returns {Counts}
@@ -26,7 +27,7 @@ export function countVitest(report, exitCode) {
 }
 
 /**
- * The counts in a Playwright JSON report. A test that passed only on a second try has failed.
+ * Returns the counts from a Playwright JSON report. A test that passed only on a retry counts as failed.
  * @param {unknown} report the parsed report, undefined when there is none
  * @param {number} exitCode Playwright's
  * @returns {Counts}
@@ -50,7 +51,7 @@ export function sum(counts) {
 }
 
 /**
- * The last line of npm test.
+ * Formats the counts as the last line of `npm test`.
  * @param {Counts} counts
  */
 export function summary({ passed, failed }) {
@@ -58,7 +59,7 @@ export function summary({ passed, failed }) {
 }
 
 /**
- * A stage that ran nothing, or ended badly without naming a failure, has failed once.
+ * Counts one failure for a stage that ran no tests, or that exited with an error without reporting a failure.
  * @param {number} passed
  * @param {number} failed
  * @param {number} exitCode

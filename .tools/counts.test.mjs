@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { countCheck, countPlaywright, countVitest, sum, summary } from './counts.mjs';
 
 describe('counting tests', () => {
-  it('counts a check as one', () => {
+  it('counts a pass-or-fail check as one test', () => {
     expect(countCheck(0)).toEqual({ passed: 1, failed: 0 });
     expect(countCheck(2)).toEqual({ passed: 0, failed: 1 });
   });
 
-  it('takes the numbers of a Vitest report', () => {
+  it('reads the counts from a Vitest report', () => {
     const testResults = [
       { status: 'failed', assertionResults: [{ status: 'failed' }, { status: 'passed' }] },
     ];
@@ -28,12 +28,12 @@ describe('counting tests', () => {
     });
   });
 
-  it('takes the numbers of a Playwright report, a flaky test being a failed one', () => {
+  it('reads the counts from a Playwright report and treats flaky tests as failed', () => {
     const stats = { expected: 5, unexpected: 2, flaky: 1, skipped: 3 };
     expect(countPlaywright({ stats, errors: [] }, 1)).toEqual({ passed: 5, failed: 3 });
   });
 
-  it('counts the errors of a Playwright run outside its tests', () => {
+  it('counts Playwright errors outside of tests as failures', () => {
     const stats = { expected: 5, unexpected: 0, flaky: 0 };
     expect(countPlaywright({ stats, errors: [{ message: 'timed out' }] }, 1)).toEqual({
       passed: 5,
@@ -46,18 +46,18 @@ describe('counting tests', () => {
     ['a stage that crashed without a report', undefined, 139],
     ['a report in another shape', { hello: 1 }, 0],
     ['a report of no tests at all', { numPassedTests: 0, numFailedTests: 0, stats: { expected: 0 } }, 0],
-  ])('fails %s', (_what, report, exitCode) => {
+  ])('counts one failure for %s', (_what, report, exitCode) => {
     expect(countVitest(report, exitCode)).toEqual({ passed: 0, failed: 1 });
     expect(countPlaywright(report, exitCode)).toEqual({ passed: 0, failed: 1 });
   });
 
-  it('fails a stage that ended badly although all its tests passed', () => {
+  it('counts one failure for a stage that exits with an error although all its tests passed', () => {
     const report = { numPassedTests: 3, numFailedTests: 0, stats: { expected: 3, unexpected: 0, flaky: 0 } };
     expect(countVitest(report, 1)).toEqual({ passed: 3, failed: 1 });
     expect(countPlaywright(report, 1)).toEqual({ passed: 3, failed: 1 });
   });
 
-  it('sums the stages into the last line', () => {
+  it("sums the stages' counts for the summary line", () => {
     const counts = [
       { passed: 1, failed: 0 },
       { passed: 40, failed: 2 },

@@ -18,7 +18,7 @@ function read(file) {
 }
 
 /**
- * The anchors that GitHub gives to a page's headings.
+ * Returns the anchors that GitHub generates for a page's headings.
  * @param {string} file
  */
 function anchorsOf(file) {
@@ -43,7 +43,7 @@ function leadsSomewhere(file, link) {
   );
 }
 
-it('has no link in its docs that leads nowhere', () => {
+it('the documentation has no broken links', () => {
   const broken = files.flatMap((file) =>
     [...read(file).matchAll(/\]\(([^)\s]+)\)/g)]
       .map(([, link = '']) => link)
@@ -55,7 +55,8 @@ it('has no link in its docs that leads nowhere', () => {
 });
 
 /**
- * A file may be named from the root, from where it is named, or by the end of its path.
+ * Returns whether a file mentioned in a page exists. The name may be relative to the root or to the page, or
+ * be the end of a path.
  * @param {string} file
  * @param {string} name
  */
@@ -67,7 +68,7 @@ function isThere(file, name) {
   );
 }
 
-it('names no file or folder in its docs that is not there', () => {
+it('every file and folder mentioned in the documentation exists', () => {
   const named = /`([\w.@/-]+\.tsx?|(?:client|shared|e2e|signaling-server|\.tools)\/[\w./-]+)`/g;
   const missing = files.flatMap((file) =>
     [...read(file).matchAll(named)]

@@ -1,4 +1,4 @@
-// npm run fuzz: hostile bytes and messages, from fixed seeds.
+// npm run fuzz: fuzzes decoders and protocols with malformed bytes and messages from fixed seeds.
 import process from 'node:process';
 import { become, compile } from './build.mjs';
 import { runTool } from './process.mjs';

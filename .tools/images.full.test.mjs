@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { root } from './process.mjs';
 
 it.each(runnableProtocols())(
-  'hosts go on from images in a thousand runs of %s as if nothing had happened',
+  'restoring runtimes from checkpoints does not change the outcome of a thousand %s simulations',
   (protocol) => {
     const tool = path.join(root, '.tools', 'sim.mjs');
     const args = [tool, '--protocol', protocol, '--seeds', '1000', '--steps', '1500', '--images'];

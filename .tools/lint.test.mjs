@@ -6,7 +6,7 @@ import process from 'node:process';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { root } from './process.mjs';
 
-// A small copy of the repository, so that what is wrong on purpose never lies in the real one.
+// A small copy of the repository, so that deliberately invalid files never appear in the real one.
 let copy = '';
 
 beforeAll(() => {
@@ -20,7 +20,7 @@ beforeAll(() => {
 afterAll(() => rmSync(copy, { recursive: true, force: true }));
 
 /**
- * Lints the given files together; answers with the rules that each breaks.
+ * Lints the given files together and returns the rules that each one violates.
  * @param {Readonly<Record<string, string>>} files path → content
  * @returns {Map<string, Set<string>>}
  */
@@ -32,7 +32,7 @@ function lint(files) {
   const biome = path.join(root, 'node_modules', '@biomejs', 'biome', 'bin', 'biome');
   const args = [biome, 'lint', '--reporter=json', '--max-diagnostics=none', ...Object.keys(files)];
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: copy, encoding: 'utf8' });
-  if (!stdout.startsWith('{')) throw new Error(`Biome gave no report: ${stderr}`);
+  if (!stdout.startsWith('{')) throw new Error(`Biome produced no report: ${stderr}`);
   /** @type {{ diagnostics: { category: string, severity: string, location: { path: string } }[] }} */
   const report = JSON.parse(stdout);
   /** @type {Map<string, Set<string>>} */
@@ -50,15 +50,15 @@ const property = 'lint/nursery/noJsRestrictedProperties';
 const forbidden = [
   ['Date.now', global, 'export const at = Date.now();'],
   ['new Date', global, 'export const at = new Date();'],
-  ['a clock taken from globalThis', global, 'export const at = globalThis.Date;'],
+  ['Date through globalThis', global, 'export const at = globalThis.Date;'],
   ['performance', global, 'export const at = performance.now();'],
-  ['a clock taken from self', global, 'export const at = self.Date.now();'],
-  ['a clock taken from window', global, 'export const at = window.performance.now();'],
-  ['the time in words', global, 'export const at = new Intl.DateTimeFormat().format();'],
+  ['Date through self', global, 'export const at = self.Date.now();'],
+  ['performance through window', global, 'export const at = window.performance.now();'],
+  ['Intl.DateTimeFormat', global, 'export const at = new Intl.DateTimeFormat().format();'],
   ['setTimeout', global, 'setTimeout(() => 1, 1);'],
-  ['setTimeout of window', global, 'window.setTimeout(() => 1, 1);'],
-  ['setTimeout of self', global, 'self.setTimeout(() => 1, 1);'],
-  ['setTimeout of globalThis', global, 'globalThis.setTimeout(() => 1, 1);'],
+  ['window.setTimeout', global, 'window.setTimeout(() => 1, 1);'],
+  ['self.setTimeout', global, 'self.setTimeout(() => 1, 1);'],
+  ['globalThis.setTimeout', global, 'globalThis.setTimeout(() => 1, 1);'],
   ['setInterval', global, 'setInterval(() => 1, 1);'],
   ['queueMicrotask', global, 'queueMicrotask(() => 1);'],
   ['requestAnimationFrame', global, 'requestAnimationFrame(() => 1);'],
@@ -70,20 +70,20 @@ const forbidden = [
   ['indexedDB', global, "export const kept = indexedDB.open('kept');"],
   ['fetch', global, "export const page = fetch('/');"],
   ['a new Promise', 'plugin', 'export const later = new Promise((resolve) => resolve(1));'],
-  ['a kept promise', 'plugin', 'export const later = Promise.resolve(1);'],
+  ['a resolved promise', 'plugin', 'export const later = Promise.resolve(1);'],
   ['the type Promise', 'lint/style/noRestrictedTypes', 'export type Later = Promise<number>;'],
   ['then', 'plugin', "import('./other.js').then(() => 1);"],
   ['crypto', global, 'export const id = crypto.randomUUID();'],
   ['Math.random', property, 'export const dice = Math.random();'],
   ["Math['random']", property, "export const dice = Math['random']();"],
-  ['crypto of window', global, 'export const id = window.crypto.randomUUID();'],
-  ['Math by another name', 'plugin', 'const M = Math;\nexport const dice = M.random();'],
+  ['window.crypto', global, 'export const id = window.crypto.randomUUID();'],
+  ['an alias of Math', 'plugin', 'const M = Math;\nexport const dice = M.random();'],
   ['a power', 'plugin', 'export const cube = (x: number) => x ** 3;'],
   ['a root', 'plugin', 'export const root = 2 ** 0.5;'],
   ['a root written as a ratio', 'plugin', 'export const root = 2 ** (1 / 3);'],
-  ['a power of itself', 'plugin', 'export const root = (x: number) => { x **= 0.3; return x; };'],
+  ['an exponentiation assignment', 'plugin', 'export const root = (x: number) => { x **= 0.3; return x; };'],
   ['Math.log', property, 'export const nats = Math.log(3);'],
-  ['random taken out of Math', property, 'export const { random } = Math;'],
+  ['random destructured from Math', property, 'export const { random } = Math;'],
   ['an async arrow function', 'plugin', 'export const f = async () => 1;'],
   ['an async function', 'plugin', 'export async function f() { return 1; }'],
   ['an async function expression', 'plugin', 'export const f = [async function () { return 1; }];'],
@@ -98,8 +98,8 @@ const pureFolders = [
   ...['mesh', 'node/worker', 'room', 'room/api', 'solo'].map((folder) => `client/src/${folder}`),
 ];
 
-describe('the lint of the pure folders', () => {
-  it('refuses clocks, randomness, timers and waiting in each of them', () => {
+describe('lint rules for the deterministic folders', () => {
+  it('reject clocks, randomness, timers and async code in each folder', () => {
     const cases = pureFolders.flatMap((folder) =>
       forbidden.map(([what, rule, code], i) => ({
         what: `${what} in ${folder}`,
@@ -113,7 +113,7 @@ describe('the lint of the pure folders', () => {
     expect(missed.map(({ what }) => what)).toEqual([]);
   });
 
-  it('lets plain functions pass, whatever they are called', () => {
+  it('accept synchronous functions whose names contain "async" or "date"', () => {
     const code = `
       export function asyncLike(dateNow: number) { return { plain() { return dateNow; } }; }
       export const asyncReader = () => Math.max(1, 2 ** 3);
@@ -122,7 +122,7 @@ describe('the lint of the pure folders', () => {
     expect(lint({ 'shared/src/core/right.ts': code }).get('shared/src/core/right.ts')).toEqual(new Set());
   });
 
-  it('lets `window.quorate` answer by promises, and take nothing else from the browser', () => {
+  it('allow promises in the `window.quorate` implementation, but no browser globals', () => {
     const file = 'client/src/room/api/quorate.ts';
     const waiting = 'export const f = async (later: Promise<number>) => (await later) + 1;';
     expect(lint({ [file]: waiting }).get(file)).toEqual(new Set());
@@ -130,7 +130,7 @@ describe('the lint of the pure folders', () => {
     expect(lint({ [file]: wrong }).get(file)).toEqual(new Set([global]));
   });
 
-  it('leaves the tests beside them and the other folders alone', () => {
+  it('do not apply to tests or to other folders', () => {
     const code = 'export const at = async () => [Date.now(), Math.random(), await Promise.resolve(1)];';
     const files = {
       'shared/src/core/some.test.ts': code,
@@ -147,7 +147,7 @@ describe('the lint of the pure folders', () => {
   });
 });
 
-describe('the lint of all code', () => {
+describe('lint rules for all code', () => {
   /** @type {readonly (readonly [rule: string, code: string])[]} */
   const wrong = [
     ['suspicious/noExplicitAny', 'export const a = (x: any) => x;'],
@@ -165,8 +165,8 @@ describe('the lint of all code', () => {
     ['suspicious/noSkippedTests', "describe.skip('a', () => it('b', () => expect(1).toBe(1)));"],
   ];
 
-  it('refuses what each of its rules forbids', () => {
-    // Rules about tests speak of test files alone, and the length of a function is free there.
+  it('reject an example of each forbidden construct', () => {
+    // The rules about tests apply only to test files, where function length is not limited.
     const files = wrong.map(
       ([rule], i) => `client/src/wrong-${i}${rule.endsWith('Tests') ? '.test' : ''}.ts`,
     );
@@ -175,7 +175,7 @@ describe('the lint of all code', () => {
     expect(missed).toEqual([]);
   });
 
-  it('refuses modules that import each other in a circle', () => {
+  it('reject import cycles', () => {
     const broken = lint({
       'client/src/egg.ts': "import { hen } from './hen.js';\nexport const egg = () => hen;\n",
       'client/src/hen.ts': "import { egg } from './egg.js';\nexport const hen = () => egg;\n",

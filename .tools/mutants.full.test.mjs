@@ -18,12 +18,12 @@ function findsAll(...args) {
 const withBaseline = ['raft', ...runnableProtocols('broadcast')];
 
 it.each(withBaseline)(
-  'finds every mutant of %s, and nothing in ten times as many seeds of the unbroken protocol',
+  'finds every mutant of %s, and no violation in ten times as many seeds of the original protocol',
   (protocol) => findsAll('--protocol', protocol),
   3_600_000,
 );
 
-// Thousands of seeds of these are run apart (docs/testing.md).
+// The baselines of these protocols are run separately, with thousands of seeds.
 it.each(runnableProtocols().filter((name) => !withBaseline.includes(name)))(
   'finds every mutant of %s',
   (protocol) => findsAll('--protocol', protocol, '--no-baseline'),

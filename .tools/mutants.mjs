@@ -1,4 +1,4 @@
-// npm run mutants: rules broken on purpose, which the simulator must find.
+// npm run mutants: checks that the simulator finds deliberately injected bugs.
 import process from 'node:process';
 import { become, compile } from './build.mjs';
 import { runTool } from './process.mjs';

@@ -15,8 +15,8 @@ function mutants(...args) {
 }
 
 describe('npm run mutants', () => {
-  it('finds broken rules of a protocol and of the host, each by its own rule', () => {
-    // mutants.full.test.mjs has all of them.
+  it('detects a protocol mutant and a runtime mutant, each by its expected invariant', () => {
+    // mutants.full.test.mjs covers all mutants.
     const names = ['ack-before-durable', 'host-sends-without-waiting'];
     const { status, stdout } = mutants('--json', '--only', names.join(','));
     const findings = stdout
@@ -29,14 +29,14 @@ describe('npm run mutants', () => {
     expect(status).toBe(0);
   }, 60_000);
 
-  it('prints them as a table', () => {
+  it('prints the results as a table', () => {
     const { stdout } = mutants('--only', 'vote-twice');
     expect(stdout).toMatch(/^\| `vote-twice` \| .+ \| `one-vote-a-term` \| \d+ \/ \d+ \| 3 \| [\d.]+ \|$/m);
   }, 60_000);
 
-  it('says which mutants there are when it is asked for another', () => {
+  it('lists the available mutants when given an unknown name', () => {
     const { status, stderr } = mutants('--only', 'vote-thrice');
-    expect(stderr).toMatch(/raft has no mutant "vote-thrice"\. There are vote-twice, /);
+    expect(stderr).toMatch(/raft has no mutant "vote-thrice"\. Available: vote-twice, /);
     expect(status).toBe(1);
   }, 60_000);
 });

@@ -1,4 +1,4 @@
-// What npm pack does first: builds the client, and the server as one file that needs nothing but Node.
+// The prepack step: builds the client, and bundles the server into one file that needs only Node.
 import path from 'node:path';
 import { bundleClient } from './build.mjs';
 import { root, runTool } from './process.mjs';
@@ -14,7 +14,7 @@ async function bundleServer() {
     build: {
       ssr: path.join(root, 'signaling-server/src/main.ts'),
       target: 'node20',
-      // As deep as dist/src/main.js, so that both find the client by the same way.
+      // The same depth as dist/src/main.js, so that both find the client by the same relative path.
       outDir: path.join(root, 'signaling-server/dist/bundle'),
       license: { fileName: 'licenses.md' },
       rolldownOptions: { output: { entryFileNames: 'quorate.js', codeSplitting: false } },

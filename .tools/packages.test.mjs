@@ -9,7 +9,7 @@ const read = (file) => readFileSync(path.join(root, file), 'utf8');
 /** @type {{ workspaces: string[] }} */
 const { workspaces } = JSON.parse(read('package.json'));
 
-/** Folders with a package.json of their own, by the name that the table has for them. */
+/** The folders that have their own package.json, with the names that docs/dependencies.md uses for them. */
 const users = [
   ...workspaces.map((folder) => ({ name: folder, folder })),
   { name: 'tools', folder: '.' },
@@ -17,7 +17,7 @@ const users = [
 ];
 
 /**
- * The packages that each folder asks for; our own are left out.
+ * Returns the direct dependencies of each folder, excluding Quorate's own packages.
  * @returns {Map<string, string[]>} package → names of folders, in their order
  */
 function directDependencies() {
@@ -33,7 +33,7 @@ function directDependencies() {
   return packages;
 }
 
-it('every package has the version that the pages name', () => {
+it('every package.json has the same version as `quorateVersion`', () => {
   const [, named] = /quorateVersion = '(.*)'/.exec(read('shared/src/core/version.ts')) ?? [];
   const packages = ['.', 'shared', 'client', 'signaling-server'];
   expect(new Set(packages.map((folder) => JSON.parse(read(`${folder}/package.json`)).version))).toEqual(
@@ -48,13 +48,13 @@ describe('docs/dependencies.md', () => {
     .filter(([, name]) => name?.startsWith('`'))
     .map(([, name = '', where = '', reason = '']) => ({ name: name.replaceAll('`', ''), where, reason }));
 
-  it('lists every direct dependency where it is used, and no other', () => {
+  it('lists exactly the direct dependencies and where each is used', () => {
     const listed = rows.map(({ name, where }) => `${name}: ${where}`);
     const used = [...directDependencies()].map(([name, where]) => `${name}: ${where.join(', ')}`);
     expect(listed.sort()).toEqual(used.sort());
   });
 
-  it('gives a reason for each', () => {
+  it('gives a reason for each dependency', () => {
     expect(rows.filter(({ reason }) => reason.length < 10)).toEqual([]);
   });
 });
@@ -67,12 +67,12 @@ describe.each(['package-lock.json', '.tools/survivors/package-lock.json'])('%s',
    */
   const { packages } = JSON.parse(read(file));
 
-  it('contains no download addresses, so that every registry will do', () => {
+  it('contains no download URLs, so that it works with any registry', () => {
     const addressed = Object.entries(packages).filter(([, { resolved }]) => resolved?.includes('://'));
     expect(addressed.map(([where]) => where)).toEqual([]);
   });
 
-  it('pins the contents of every package', () => {
+  it('has an integrity hash for every package', () => {
     const installed = Object.entries(packages).filter(
       ([where, { link }]) => where.includes('node_modules/') && !link,
     );
@@ -80,7 +80,7 @@ describe.each(['package-lock.json', '.tools/survivors/package-lock.json'])('%s',
     expect(installed.filter(([, { integrity }]) => !integrity).map(([where]) => where)).toEqual([]);
   });
 
-  it('knows the packages of every platform, without which npm ci refuses it', () => {
+  it('includes the optional packages of every platform, as npm ci requires', () => {
     const names = new Set(Object.keys(packages).map((where) => where.split('node_modules/').at(-1)));
     const wanted = Object.values(packages).flatMap(({ optionalDependencies = {} }) =>
       Object.keys(optionalDependencies),
@@ -88,7 +88,7 @@ describe.each(['package-lock.json', '.tools/survivors/package-lock.json'])('%s',
     expect(wanted.filter((name) => !names.has(name))).toEqual([]);
   });
 
-  it('knows what it locks as it is', () => {
+  it('matches the dependencies in each package.json', () => {
     for (const workspace of file === 'package-lock.json' ? ['', ...workspaces] : ['']) {
       const manifest = path.join(path.dirname(file), workspace, 'package.json');
       const { dependencies, devDependencies } = JSON.parse(read(manifest));

@@ -1,4 +1,4 @@
-// npm run pictures: the pictures of the README and of docs, and of every case that the screens must show well.
+// npm run pictures: takes the screenshots for the documentation, or of the demo cases.
 import process from 'node:process';
 import { become, compile } from './build.mjs';
 import { runTool } from './process.mjs';

@@ -1,4 +1,5 @@
-// Running other programs, and saying what is being done. Plain Node: this runs before anything is installed.
+// Helpers for running child processes and logging progress. They use only Node's built-ins, because they run
+// before anything is installed.
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -8,11 +9,11 @@ import { fileURLToPath } from 'node:url';
 /** The repository's root folder. */
 export const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 
-/** What a person should read and do something about; shown as one line, without a stack. */
+/** An error that the user can act on. It is printed as one line, without a stack trace. */
 export class ToolError extends Error {}
 
 /**
- * Says a short line on stderr: stdout belongs to the program that is being run.
+ * Writes a line to stderr. Stdout is reserved for the program being run.
  * @param {string} line
  */
 export function say(line) {
@@ -43,8 +44,10 @@ export function readRecord(file) {
  */
 
 /**
- * Runs a program to its end. A signal to this process ends the program first, then this process.
- * Answers with its exit code (128 + n when signal n ended it; 124 at the time limit; 127 if it can't be started).
+ * Runs a program to completion. A signal to this process terminates the program first, and then this process.
+ *
+ * Resolves to the exit code: 128 + n if signal n ended the program, 124 at the time limit, and 127 if it
+ * could not be started.
  * @param {string} command
  * @param {readonly string[]} args
  * @param {RunOptions} [options]
@@ -94,7 +97,7 @@ export function run(command, args, { env = {}, timeLimitMs = 0, output = 'all', 
 }
 
 /**
- * Runs the command line of an installed package with this very Node.
+ * Runs an installed package's command with the current Node executable.
  * @param {string} packageName such as `typescript`
  * @param {string} command its name in the package's `bin`
  * @param {readonly string[]} args
@@ -115,7 +118,7 @@ export function runPackage(packageName, command, args, options) {
 }
 
 /**
- * Runs the main function of a tool: a ToolError becomes one line and exit code 1.
+ * Runs a tool's main function. A `ToolError` is printed as one line and sets exit code 1.
  * @param {() => Promise<void>} main
  */
 export async function runTool(main) {
@@ -130,8 +133,8 @@ export async function runTool(main) {
 }
 
 /**
- * npm passes a signal on to its shell and no further. So whoever is started by npm ends (by SIGTERM, in good order)
- * once that shell is gone, rather than keeping a port or a browser for ever.
+ * Sends SIGTERM to this process once the shell that npm started it in has exited. npm forwards signals only
+ * to that shell, so the process would otherwise keep its port or browser forever.
  */
 function endWithParent() {
   if (process.env['npm_lifecycle_event'] === undefined) return;

@@ -1,4 +1,5 @@
-// npm run rooms: whole classes in virtual time, each from a seed; people press everything, tabs, network and server fail.
+// npm run rooms: simulates whole rooms in virtual time from seeds, with random user actions and failures of
+// tabs, network and server.
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { runTool, say, ToolError } from './process.mjs';
@@ -9,15 +10,16 @@ import { ensureDependencies, requireNode } from './setup.mjs';
 
 const help = `npm run rooms -- [--seeds N] [--from N] [--tabs N] [--steps N] [--workers N] [--story] [--mutants [NAME]]
 
-Plays rooms in virtual time, one from each seed: production code of room, mesh and labs. Exit 1 when a rule fell.
+Simulates one room per seed in virtual time, using the production code of room, mesh and node workers.
+Exits with 1 if an invariant is violated.
 
-  --seeds    how many; 100 by default; for mutants, as many as each may take
-  --from     the first seed; 1 by default
-  --tabs     tabs of each; three to six by default, by the seed
-  --steps    things that happen before all is mended; 40 by default
-  --workers  processes at once; as many as there are cores by default
-  --story    tell what happened, line by line
-  --mutants  break rules of room, mesh and document on purpose, all or one: each must be found
+  --seeds    number of seeds (default: 100, or each mutant's own limit)
+  --from     the first seed (default: 1)
+  --tabs     tabs per room (default: three to six, depending on the seed)
+  --steps    number of random actions before all faults are cleared (default: 40)
+  --workers  number of threads (default: one per core)
+  --story    print a line-by-line transcript
+  --mutants  inject deliberate bugs into room, mesh and document, all or the named one; each must be detected
 `;
 
 await runTool(async () => {
@@ -50,12 +52,12 @@ function readArguments() {
     const number = (name) => {
       const given = values[name];
       if (given !== undefined && !/^[1-9]\d{0,8}$/.test(given))
-        throw new Error(`--${name} is a whole number from 1`);
+        throw new Error(`--${name} must be a positive integer`);
       return given === undefined ? undefined : Number(given);
     };
     const [name] = positionals;
     if (name !== undefined && !(values.mutants && mutants.some((mutant) => mutant.name === name)))
-      throw new Error(`${name} is no mutant`);
+      throw new Error(`unknown mutant: ${name}`);
     return {
       seeds: number('seeds') ?? (values.mutants ? Number.POSITIVE_INFINITY : 100),
       from: number('from') ?? 1,
@@ -74,7 +76,7 @@ function readArguments() {
 
 /**
  * @param {Options} options
- * @returns {Promise<boolean>} whether all rules held
+ * @returns {Promise<boolean>} whether all invariants held
  */
 async function runSeeds({ seeds, from, tabs, steps, workers, story }) {
   const startedMs = performance.now();
@@ -86,7 +88,7 @@ async function runSeeds({ seeds, from, tabs, steps, workers, story }) {
   for await (const report of rooms.run({ from, seeds, tabs, steps })) {
     virtualMs += report.virtualMs;
     played += 1;
-    if (played % 1_000 === 0 && played < seeds) say(`${played} rooms, ${broken} broken so far`);
+    if (played % 1_000 === 0 && played < seeds) say(`${played} rooms, ${broken} failed so far`);
     if (story) for (const line of report.story) say(line);
     if (report.broken === null) continue;
     broken += 1;
@@ -97,7 +99,7 @@ async function runSeeds({ seeds, from, tabs, steps, workers, story }) {
   const { user, system } = process.cpuUsage(cpu);
   const cpuMs = (user + system) / 1000;
   say(
-    `${seeds} rooms, ${broken} broken; ${(virtualMs / 1000).toFixed(0)} s of virtual time in ${seconds.toFixed(1)} s, ` +
+    `${seeds} rooms, ${broken} failed; ${(virtualMs / 1000).toFixed(0)} s of virtual time in ${seconds.toFixed(1)} s, ` +
       `${(virtualMs / cpuMs).toFixed(0)} times real time on one core`,
   );
   return broken === 0;
@@ -105,7 +107,7 @@ async function runSeeds({ seeds, from, tabs, steps, workers, story }) {
 
 /**
  * @param {Options} options
- * @returns {Promise<boolean>} whether each was found, by a rule that says what is broken
+ * @returns {Promise<boolean>} whether each mutant was detected by one of its expected invariants
  */
 async function runMutants({ mutants: wanted, seeds, tabs, steps, workers }) {
   let missed = 0;
@@ -122,7 +124,7 @@ async function runMutants({ mutants: wanted, seeds, tabs, steps, workers }) {
     const isRight = found !== null && mutant.foundBy.includes(found.rule);
     if (!isRight) missed += 1;
     const how =
-      found === null ? 'NOT FOUND' : `${found.rule}, seed ${found.seed}${isRight ? '' : ', BY ANOTHER RULE'}`;
+      found === null ? 'NOT FOUND' : `${found.rule}, seed ${found.seed}${isRight ? '' : ', BY AN UNEXPECTED INVARIANT'}`;
     say(`${mutant.name}: ${how} (${((performance.now() - startedMs) / 1000).toFixed(1)} s)`);
   }
   return missed === 0;

@@ -1,4 +1,4 @@
-// npm run scenario: stories in the scenario language.
+// npm run scenario: runs scripts written in the scenario language.
 import process from 'node:process';
 import { become, compile } from './build.mjs';
 import { runTool } from './process.mjs';

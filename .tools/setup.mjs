@@ -1,4 +1,4 @@
-// What a fresh clone needs before anything can run: dependencies, and for tests and benchmarks a browser.
+// Sets up a fresh clone: installs the dependencies, and a browser for tests and benchmarks.
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
@@ -62,8 +62,8 @@ function isRequired({ optional, os, cpu, libc }, platform) {
 }
 
 /**
- * Whether what is installed is what the lockfile asks for. npm leaves a lockfile of its own in node_modules, written
- * last, so an installation that was interrupted or is out of date shows.
+ * Returns whether the installed packages match the lockfile. npm writes its own lockfile to node_modules
+ * last, so an interrupted or outdated installation is detected.
  * @param {Lockfile} wanted package-lock.json
  * @param {Lockfile | undefined} installed node_modules/.package-lock.json
  * @param {Platform} [platform]
@@ -94,13 +94,13 @@ export function readInstalled(folder) {
   return { packages: Object.fromEntries(present) };
 }
 
-/** Installs Quorate's dependencies when they are missing or not those of the lockfile. */
+/** Installs Quorate's dependencies if they are missing or do not match the lockfile. */
 export async function ensureDependencies() {
   await installPackages(root);
 }
 
 /**
- * Installs what a folder's package.json and lockfile ask for, unless it is there.
+ * Installs the packages in a folder's package.json and lockfile, unless they are already installed.
  * @param {string} folder
  */
 export async function installPackages(folder) {
@@ -137,9 +137,9 @@ export async function installPackages(folder) {
 }
 
 /**
- * The path of a Chromium that runs, for tests and benchmarks; it is put into QUORATE_CHROMIUM for child processes.
- * Takes the first of: QUORATE_CHROMIUM, an installed one, Playwright's own (downloaded where it can be), Debian's
- * package (as root). Throws a ToolError that says what to install.
+ * Returns the path of a working Chromium and exports it as `QUORATE_CHROMIUM` for child processes. It tries,
+ * in order: `QUORATE_CHROMIUM`, an installed browser, Playwright's download, and Debian's package (as root).
+ * Throws a `ToolError` with installation advice if all fail.
  */
 export async function ensureBrowser() {
   const found = (await findInstalled()) ?? (await findPlaywrights()) ?? (await installDebians());
@@ -153,8 +153,9 @@ export async function ensureBrowser() {
 }
 
 /**
- * The Chromium named by QUORATE_CHROMIUM, else the first on the PATH that answers to --version (some distributions
- * put a script there that only says how to install it). Throws a ToolError if the one named does not run.
+ * Returns the Chromium at `QUORATE_CHROMIUM`, or else the first one on PATH for which `--version` succeeds.
+ * Some distributions install a stub that only prints installation advice. Throws a `ToolError` if
+ * `QUORATE_CHROMIUM` is set but does not run.
  * @param {NodeJS.ProcessEnv} [env]
  */
 export async function findInstalled(env = process.env) {

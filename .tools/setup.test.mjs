@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vit
 import { root } from './process.mjs';
 import { findInstalled, isInstalled, readInstalled, requireNode } from './setup.mjs';
 
-describe('looking for a browser', () => {
+describe('findInstalled', () => {
   let folder = '';
 
   beforeEach(() => {
@@ -16,7 +16,7 @@ describe('looking for a browser', () => {
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
   /**
-   * Puts a program that ends with the given code into a folder of the fake PATH.
+   * Creates a script that exits with the given code in a folder of the fake PATH.
    * @param {string} name such as `a/chromium`
    * @param {number} exitCode
    */
@@ -31,13 +31,13 @@ describe('looking for a browser', () => {
   /** @param {readonly string[]} parts */
   const pathOf = (...parts) => parts.map((part) => path.join(folder, part)).join(path.delimiter);
 
-  it('takes the one that QUORATE_CHROMIUM names before any other', async () => {
+  it('prefers the browser at QUORATE_CHROMIUM', async () => {
     program('bin/chromium');
     const named = program('elsewhere/my-chromium');
     expect(await findInstalled({ PATH: pathOf('bin'), QUORATE_CHROMIUM: named })).toBe(named);
   });
 
-  it('refuses one named by QUORATE_CHROMIUM that does not run, rather than taking another', async () => {
+  it('throws instead of falling back if the browser at QUORATE_CHROMIUM does not run', async () => {
     program('bin/chromium');
     const missing = path.join(folder, 'missing');
     await expect(findInstalled({ PATH: pathOf('bin'), QUORATE_CHROMIUM: missing })).rejects.toThrow(
@@ -45,7 +45,7 @@ describe('looking for a browser', () => {
     );
   });
 
-  it('prefers chromium, then chromium-browser, then google-chrome, wherever on the PATH they are', async () => {
+  it('prefers chromium, then chromium-browser, then google-chrome, regardless of PATH order', async () => {
     const stable = program('a/google-chrome-stable');
     const PATH = pathOf('a', 'b', 'c');
     expect(await findInstalled({ PATH })).toBe(stable);
@@ -57,7 +57,7 @@ describe('looking for a browser', () => {
     expect(await findInstalled({ PATH })).toBe(chromium);
   });
 
-  it('passes over a script that only says how to install the browser', async () => {
+  it('skips a stub script that only prints installation advice', async () => {
     program('a/chromium-browser', 1);
     const chrome = program('a/google-chrome');
     expect(await findInstalled({ PATH: pathOf('a') })).toBe(chrome);
@@ -69,7 +69,7 @@ describe('looking for a browser', () => {
   });
 });
 
-describe('the version of Node', () => {
+describe('the Node version', () => {
   /** @param {string} file */
   const read = (file) => JSON.parse(readFileSync(path.join(root, file), 'utf8'));
   /** @type {string} */
@@ -86,7 +86,7 @@ describe('the version of Node', () => {
     }
   });
 
-  it.each(['v9.0.0', 'v20.18.3', 'v21.7.3', 'v22.11.0'])('%s is refused in one sentence', (version) => {
+  it.each(['v9.0.0', 'v20.18.3', 'v21.7.3', 'v22.11.0'])('rejects %s with a one-sentence message', (version) => {
     expect(() => requireNode(version)).toThrow(
       `Quorate needs Node 20 (from 20.19), 22 (from 22.12), or 24 and later, but this is ${version}: see https://nodejs.org`,
     );
@@ -103,7 +103,7 @@ describe('the version of Node', () => {
   });
 });
 
-describe('whether the dependencies are installed', () => {
+describe('isInstalled', () => {
   const wanted = {
     packages: {
       '': {},
@@ -115,7 +115,7 @@ describe('whether the dependencies are installed', () => {
   };
   const shared = { 'node_modules/@quorate/shared': { link: true } };
 
-  it('knows a complete installation, without the optional packages of other platforms', () => {
+  it("accepts a complete installation that lacks other platforms' optional packages", () => {
     const packages = { ...shared, 'node_modules/vite': { version: '8.3.8', integrity: 'sha512-a' } };
     expect(isInstalled(wanted, { packages })).toBe(true);
   });
@@ -145,14 +145,14 @@ describe('whether the dependencies are installed', () => {
   });
 
   it.each([
-    ['there is none', undefined],
+    ['nothing is installed', undefined],
     ['a package is missing', { packages: shared }],
-    ['a package has another version', { packages: { ...shared, 'node_modules/vite': { version: '8.3.7' } } }],
+    ['a package has a different version', { packages: { ...shared, 'node_modules/vite': { version: '8.3.7' } } }],
     [
-      'a package has other contents',
+      'a package has a different integrity hash',
       { packages: { ...shared, 'node_modules/vite': { version: '8.3.8', integrity: 'sha512-x' } } },
     ],
-  ])('knows that %s', (_what, installed) => {
+  ])('returns false when %s', (_what, installed) => {
     expect(isInstalled(wanted, installed)).toBe(false);
   });
 });

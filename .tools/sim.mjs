@@ -1,4 +1,4 @@
-// npm run sim: the simulator.
+// npm run sim: runs the protocol simulator.
 import process from 'node:process';
 import { become, compile } from './build.mjs';
 import { runTool } from './process.mjs';

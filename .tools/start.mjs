@@ -1,4 +1,4 @@
-// npm start: everything needed to set up, then serve.
+// npm start: installs and builds whatever is needed, then starts the server.
 import path from 'node:path';
 import process from 'node:process';
 import { become, bundleClient, compile } from './build.mjs';

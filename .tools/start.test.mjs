@@ -30,12 +30,12 @@ it('installs and builds nothing when the port is taken', async () => {
   expect(status).toBe(1);
 });
 
-it('finds the port in every form that the server accepts', async () => {
+it('detects a taken port in every argument form that the server accepts', async () => {
   const port = await occupyPort();
   for (const args of [['-p', `${port}`], [`-p${port}`], ['--https', `--port=${port}`, '--relay', 'off']])
     await expect(requireFreePort(args)).rejects.toThrow(`Port ${port} is taken`);
 });
 
-it.each([['0'], ['x'], ['70000']])('leaves --port %s to the server', async (port) => {
+it.each([['0'], ['x'], ['70000']])('leaves the validation of --port %s to the server', async (port) => {
   await expect(requireFreePort(['--port', port])).resolves.toBeUndefined();
 });

@@ -1,4 +1,4 @@
-// npm run survivors: a mutation tester. What can be changed in a folder's code without any of its tests noticing?
+// npm run survivors: mutation testing. Lists the changes to a folder's code that none of its tests detect.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
@@ -27,19 +27,22 @@ const folders = {
 
 const help = `npm run survivors -- --folder NAME [--files NAME,NAME] [--texts] [--workers N]
 
-Changes a folder's code in one place at a time (a negated condition, an emptied block, a bound moved by one)
-and runs the folder's own unit tests each time. Prints which share of these mutants they kill, file by file, and
-each survivor: where it is, what was there, what stood there instead.
+Mutation testing: changes a folder's code in one place at a time (negating a condition, emptying a block, moving a
+bound by one) and runs the folder's unit tests on each mutant. Prints the share of killed mutants per file, and the
+location, original code and replacement of each survivor.
 
   --folder   ${Object.keys(folders).join(', ')}
-  --files    only these files of it, such as leader,lease
-  --texts    change texts, too
-  --workers  processes at once; as many as there are cores by default
+  --files    mutate only these files, such as leader,lease
+  --texts    mutate string literals too
+  --workers  number of processes (default: one per core)
 
-The first run installs Stryker (.tools/survivors/package.json). Where several tests reach a line, the quickest run first.
+The first run installs Stryker (.tools/survivors/package.json). If several tests cover a line, the fastest run first.
 `;
 
-/** Files that decide nothing: what tests, simulator and screens need, and lists of names. */
+/**
+ * Matches files that are not mutated because they contain no protocol logic: support code for tests, the
+ * simulator and the UI, and lists of names.
+ */
 const decidesNothing =
   /(^|\/)(testing|scenarios|bench)\/|\.test\.ts$|(^|\/)(index|protocol|observe|describe|sayings|report-rules|rules|mirror|(forge|invariants|judged|seen|draw)[^/]*|[^/]*(-watch|-acceptance))\.ts$/;
 
@@ -67,9 +70,9 @@ function readArguments() {
       process.exit(0);
     }
     const folder = folders[values.folder ?? ''];
-    if (folder === undefined) throw new Error(`--folder is one of ${Object.keys(folders).join(', ')}`);
+    if (folder === undefined) throw new Error(`--folder must be one of ${Object.keys(folders).join(', ')}`);
     const workers = Number(values.workers);
-    if (!Number.isInteger(workers) || workers < 1) throw new Error('--workers is a whole number from 1');
+    if (!Number.isInteger(workers) || workers < 1) throw new Error('--workers must be a positive integer');
     return { folder, files: values.files?.split(','), texts: values.texts, workers };
   } catch (error) {
     throw new ToolError(error instanceof Error ? error.message : String(error));
@@ -78,7 +81,7 @@ function readArguments() {
 
 /**
  * @param {string} folder
- * @param {readonly string[] | undefined} names without their ending; all that decide something by default
+ * @param {readonly string[] | undefined} names without extension; defaults to all files with protocol logic
  */
 function findSources(folder, names) {
   const all = readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).filter(
@@ -93,7 +96,7 @@ function findSources(folder, names) {
 }
 
 /**
- * Has Stryker try every mutant of these files, in a copy of the sources, and answers with its report.
+ * Runs Stryker on these files, in a copy of the sources, and returns its report.
  * @param {string} folder
  * @param {readonly string[]} sources
  * @param {boolean} texts
@@ -113,12 +116,12 @@ async function tryMutants(folder, sources, texts, workers) {
     plugins: [path.join(root, '.tools', 'survivors', 'runner.mjs')],
     survivors: { folder },
     concurrency: workers,
-    // Only what the tests read is copied. Stryker can't read the configuration of TypeScript 7, so it is given none.
+    // Copy only what the tests need. Stryker cannot read TypeScript 7's configuration, so it gets none.
     ignorePatterns: ['/*', '!/shared', '!/.tsconfig.base.json'],
     tsconfigFile: 'none',
     symlinkNodeModules: false,
     tempDirName: path.join(cache, 'copies'),
-    // All tests once, without a change: seconds, and many minutes on a machine that does much else.
+    // The initial run without mutations takes seconds, but can take many minutes on a busy machine.
     dryRunTimeoutMinutes: 60,
     reporters: ['json', 'progress-append-only'],
     jsonReporter: { fileName: report },
@@ -130,8 +133,8 @@ async function tryMutants(folder, sources, texts, workers) {
   say(`${sources.length} files of ${folder}`);
   const stryker = '.tools/survivors/node_modules/@stryker-mutator/core/bin/stryker.js';
   const code = await run(process.execPath, [path.join(root, stryker), 'run', config], { output: 'stderr' });
-  // It ends with 0 as well where the tests take too long.
+  // Stryker also exits with 0 when the tests time out, so check that the report exists.
   if (code !== 0 || !existsSync(path.join(root, report)))
-    throw new ToolError('the mutants could not be tried: see above');
+    throw new ToolError('mutation testing failed: see the output above');
   return JSON.parse(readFileSync(path.join(root, report), 'utf8'));
 }

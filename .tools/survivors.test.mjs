@@ -21,7 +21,7 @@ const mutant = (status, line, column, endLine, endColumn) => ({
   replacement: 'false',
 });
 
-describe('what survived', () => {
+describe('the mutation report', () => {
   const report = {
     files: {
       'a.ts': {
@@ -38,24 +38,24 @@ describe('what survived', () => {
     },
   };
 
-  it('is told line by line: where, what was there, what stood there instead', () => {
+  it('lists each survivor with its location, original code and replacement', () => {
     expect(describeSurvivors(report).split('\n')).toEqual([
       'a.ts:2: a < 2 && a > 0  →  false',
       'a.ts:3: go()  →  false  (no test runs it)',
     ]);
   });
 
-  it('is counted by file and together; what was not tried does not count', () => {
+  it('counts mutants per file and in total, excluding ignored ones', () => {
     expect(describeFiles(report).split('\n')).toEqual([
       ' 50 %        2 of 4  a.ts',
       '100 %        1 of 1  b.ts',
-      ' 60 %        3 of 5  together',
+      ' 60 %        3 of 5  total',
     ]);
   });
 });
 
-describe('tests under the mutation tester', () => {
-  it('run with what comes before and after them, those of a table once for each row', async () => {
+describe('the Vitest substitute for mutation testing', () => {
+  it('runs beforeEach and afterEach hooks, and runs table tests once per row', async () => {
     /** @type {unknown[]} */
     const done = [];
     const tests = await collect(async () => {
@@ -68,7 +68,7 @@ describe('tests under the mutation tester', () => {
     });
     expect(tests.map(({ name }) => name)).toEqual(['a suite adds (1)', 'a suite adds (2)', 'a suite fails']);
     const [first, second, third] = tests;
-    if (!first || !second || !third) throw new Error('three tests were defined');
+    if (!first || !second || !third) throw new Error('Expected three tests.');
     await runTest(first);
     await runTest(second);
     await expect(runTest(third)).rejects.toThrow('expected 1 to be 2');
@@ -78,9 +78,9 @@ describe('tests under the mutation tester', () => {
 
 describe('npm run survivors', () => {
   it.each([
-    [['--folder', 'raff'], '--folder is one of log, raft, zab'],
-    [['--folder', 'raft', '--workers', '0'], '--workers is a whole number from 1'],
-  ])('says what is wrong with %j', (args, message) => {
+    [['--folder', 'raff'], '--folder must be one of log, raft, zab'],
+    [['--folder', 'raft', '--workers', '0'], '--workers must be a positive integer'],
+  ])('rejects %j with an explanation', (args, message) => {
     const script = path.join(root, '.tools', 'survivors.mjs');
     const { status, stderr } = spawnSync(process.execPath, [script, ...args], { encoding: 'utf8' });
     expect(status).toBe(1);

@@ -1,4 +1,4 @@
-// npm run swarm: the simulator's large runs of every protocol.
+// npm run swarm: runs large simulation campaigns for every protocol.
 import process from 'node:process';
 import { become, compile } from './build.mjs';
 import { runTool } from './process.mjs';

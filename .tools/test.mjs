@@ -1,4 +1,4 @@
-// npm test: everything needed to set up, then every check and test there is. The last line counts them.
+// npm test: sets up the project, runs every check and test, and prints the totals as the last line.
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
@@ -18,8 +18,8 @@ Stages, in this order:
   unit    unit tests (Vitest)
   e2e     end-to-end tests in a real browser (Playwright)
 
-  --only  only these stages
-  --full  the whole matrices too: *.full.test.ts, and end-to-end tests tagged @full
+  --only  run only these stages
+  --full  also run the slow tests: *.full.test.ts, and end-to-end tests tagged @full
 `;
 
 const minute = 60_000;
@@ -57,7 +57,7 @@ const stages = {
 async function runProject(project, workers, full) {
   const report = forgetReport(`e2e-${project}.json`);
   const args = ['test', `--project=${project}`, `--workers=${workers}`, '--reporter=list,json'];
-  // The configuration ends a run that takes too long, with a report; this limit is for one that hangs.
+  // Playwright's own timeout ends a slow run with a report. This limit only catches a hung process.
   const options = { timeLimitMs: full ? 0 : 20 * minute, env: { PLAYWRIGHT_JSON_OUTPUT_FILE: report } };
   const code = await runPackage('@playwright/test', 'playwright', args, options);
   return countPlaywright(readReport(report), code);
@@ -76,7 +76,7 @@ await runTool(async () => {
 });
 
 /**
- * Runs the stages in order; after type errors the rest would only repeat them.
+ * Runs the stages in order. Stops after type errors, which the later stages would only repeat.
  * @param {readonly string[]} names
  * @param {boolean} full
  */
@@ -126,7 +126,7 @@ function readArguments() {
     const only = values.only?.split(',') ?? names;
     const unknown = only.find((name) => !names.includes(name));
     if (unknown !== undefined)
-      throw new Error(`there is no stage "${unknown}"; there are ${names.join(', ')}`);
+      throw new Error(`unknown stage "${unknown}"; expected one of ${names.join(', ')}`);
     return {
       only: names.filter((name) => only.includes(name)),
       full: values.full === true,
@@ -138,7 +138,8 @@ function readArguments() {
 }
 
 /**
- * Removes what an earlier run reported, so that its counts can't be taken for this one's.
+ * Deletes the report of an earlier run, so that it cannot be mistaken for this run's. Returns the report's
+ * path.
  * @param {string} name
  */
 function forgetReport(name) {
@@ -150,7 +151,7 @@ function forgetReport(name) {
 
 /**
  * @param {string} report
- * @returns {unknown} undefined when there is none, or only part of one
+ * @returns {unknown} undefined if the report is missing or truncated
  */
 function readReport(report) {
   if (!existsSync(report)) return undefined;

@@ -3,8 +3,8 @@ import { viteSingleFile } from 'vite-plugin-singlefile';
 import page from './vite.config.js';
 
 /**
- * The solo lab, apart from the page that a class loads: for any web server, and with `--mode file` as one file, which opens from a disk, where a page can load
- * nothing.
+ * Builds the playground separately from the main page. With `--mode file` it produces a single HTML file that
+ * works when opened from disk, where a page cannot load other files.
  */
 export default defineConfig(({ mode }) => ({
   ...page,
@@ -16,7 +16,7 @@ export default defineConfig(({ mode }) => ({
     emptyOutDir: mode === 'file',
     assetsDir: 'alone',
     sourcemap: false,
-    // The page's list has all that the solo lab has.
+    // The main page's licence list already covers the playground.
     license: false,
     chunkSizeWarningLimit: 2_000,
     rolldownOptions: { input: 'alone/index.html' },

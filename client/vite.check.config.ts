@@ -1,7 +1,10 @@
 import { defineConfig } from 'vite';
 import page from './vite.config.js';
 
-/** The check before class, built apart: what it shares with the page of a class would be split off there, and make a phone's first load larger. */
+/**
+ * Builds the network check separately. In one build, the code that it shares with the main page would be
+ * split into extra chunks and enlarge a phone's first load.
+ */
 export default defineConfig({
   ...page,
   publicDir: false,
@@ -10,7 +13,7 @@ export default defineConfig({
     emptyOutDir: false,
     assetsDir: 'check',
     sourcemap: false,
-    // The page's list has all that the check has, and would be overwritten.
+    // The main page's licence list already covers the network check and must not be overwritten.
     license: false,
     rolldownOptions: { input: 'check/index.html' },
   },

@@ -4,13 +4,17 @@ import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { defaultClientConditions, defineConfig, type Plugin } from 'vite';
 
-// 'source' makes @quorate/shared/* mean its TypeScript: one build, no stale output in between.
+// The 'source' condition resolves @quorate/shared/* to its TypeScript sources, so there is no stale
+// intermediate build.
 const conditions = ['source', ...defaultClientConditions];
 
 const peerParts = path.join(import.meta.dirname, 'src/mesh/browser/simple-peer-parts.ts');
 const noDebug = path.join(import.meta.dirname, 'src/mesh/browser/no-debug.ts');
 
-/** The server sends these where they are there: a class loads the page through one access point, all at once. */
+/**
+ * Writes gzipped copies of the built files for the server to send, because a whole class loads the page at
+ * once through one access point.
+ */
 const gzip: Plugin = {
   name: 'gzip',
   apply: 'build',
@@ -25,7 +29,10 @@ const gzip: Plugin = {
 
 const licenses = 'licenses.md';
 
-/** Vite lists the licences of scripts alone, and the typefaces come by way of styles. */
+/**
+ * Appends the fonts' licences. Vite lists only the licences of scripts, and the fonts are imported from
+ * stylesheets.
+ */
 const fontLicenses: Plugin = {
   name: 'font-licenses',
   writeBundle: ({ dir = 'dist' }, bundle) => {
@@ -38,14 +45,15 @@ const fontLicenses: Plugin = {
 };
 
 /**
- * The lab's worker as a part of the page's own build: the two share what both need. Vite would bundle it by itself, with copies of its own.
- * `lab-worker-url` is its address.
+ * Builds the node worker as a chunk of the main build, so that the page and the worker share code. Vite's
+ * default would bundle it separately and duplicate that code. The virtual module `node-worker-url` exports
+ * its URL.
  */
 function labWorker(): Plugin {
-  const id = 'lab-worker-url';
+  const id = 'node-worker-url';
   let isBuild = false;
   return {
-    name: 'lab-worker',
+    name: 'node-worker',
     configResolved: ({ command }) => {
       isBuild = command === 'build';
     },
@@ -54,7 +62,8 @@ function labWorker(): Plugin {
       if (loaded !== `\0${id}`) return null;
       const worker = path.join(import.meta.dirname, 'src/node/worker/main.ts');
       if (!isBuild) return `export default ${JSON.stringify(`/@fs${worker}?worker_file&type=module`)};`;
-      // Safari runs a worker's script again when another one imports it: so this one is a file that none does.
+      // Safari runs a worker's entry script a second time if another chunk imports it, so emit an entry that
+      // no chunk imports.
       const file = this.emitFile({ type: 'chunk', id: worker, name: 'lab', preserveSignature: 'strict' });
       return `export default import.meta.ROLLUP_FILE_URL_${file};`;
     },
@@ -62,7 +71,7 @@ function labWorker(): Plugin {
 }
 
 export default defineConfig({
-  // A copy of the page works in any folder of any web server.
+  // Relative URLs let a copy of the client work in any directory of any web server.
   base: './',
   plugins: [gzip, fontLicenses, labWorker()],
   resolve: {
@@ -75,9 +84,10 @@ export default defineConfig({
   build: {
     target: ['chrome110', 'firefox115', 'safari16'],
     outDir: 'dist',
-    // A strict Content-Security-Policy allows no data: scripts and no inline ones.
+    // The Content-Security-Policy forbids data: and inline scripts.
     assetsInlineLimit: 0,
-    // The scripts that a script of ours needs later, it loads itself: Vite's help needs a document, and the worker has none. Styles need both.
+    // Vite's preload helper needs a document, which the worker lacks, so dynamic imports preload only their
+    // stylesheets.
     modulePreload: {
       polyfill: false,
       resolveDependencies: (_file, parts, { hostType }) =>

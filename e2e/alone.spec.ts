@@ -16,7 +16,7 @@ const phone = { width: 390, height: 844 };
 
 test.use({ viewport: phone, offline: true, reducedMotion: 'reduce' });
 
-test('the solo lab opens from a disk without a network, and an exercise is solved by its buttons', async ({
+test('the offline page opens from a file, and a challenge can be solved with its buttons', async ({
   page,
 }) => {
   const errors: Error[] = [];
@@ -25,10 +25,10 @@ test('the solo lab opens from a disk without a network, and an exercise is solve
   const goOn = page.getByRole('button', { name: /^Go on/, disabled: false });
   await goOn.click();
   await expect(page.getByText(/vote first/)).toBeVisible();
-  // What has decided it is shown, and now again.
+  // Replay the decisive event, then return to the present.
   await page.getByRole('button', { name: 'See what happened' }).click();
   await page.getByRole('button', { name: 'Back to now' }).click();
-  // The address holds the moment.
+  // The URL records the moves made so far.
   await page.getByRole('button', { name: 'Take back' }).click();
   await expect(page).not.toHaveURL(/moves/);
 
@@ -45,7 +45,7 @@ test('the solo lab opens from a disk without a network, and an exercise is solve
   await page.reload();
   await expect(page.getByText('Solved.')).toBeVisible();
 
-  // What is written for a teacher plays nothing.
+  // Typing in the answer for the teacher must not trigger the keyboard shortcuts for moves.
   await page.getByText('For your teacher').click();
   await page.getByLabel(/^Why/).pressSequentially('2 of 4');
   await expect(page.getByText('Solved.')).toBeVisible();
@@ -60,7 +60,7 @@ test('the solo lab opens from a disk without a network, and an exercise is solve
   expect(errors).toEqual([]);
 });
 
-test('in a sandboxed frame, Copy falls back to the selection, and says so if that fails too', async ({
+test('in a sandboxed frame, Copy falls back to the text selection and shows an error if that also fails', async ({
   page,
 }) => {
   const html = await readFile(new URL(file), 'utf8');
@@ -91,7 +91,7 @@ test('in a sandboxed frame, Copy falls back to the selection, and says so if tha
   await expect(frame.getByRole('alert')).toBeInViewport();
 });
 
-test('where scripts are off, as in a preview of files, the page says so', async ({ browser }) => {
+test('shows a notice when JavaScript is disabled, as in a file preview', async ({ browser }) => {
   const page = await browser.newPage({ javaScriptEnabled: false, offline: true, viewport: phone });
   await page.goto(file);
   await expect(page.getByText('scripts are off')).toBeVisible();
@@ -99,14 +99,14 @@ test('where scripts are off, as in a preview of files, the page says so', async 
 });
 
 for (const name of exerciseNames)
-  test(`pressed one after the other, the right buttons solve ${name} @full`, async ({ page }) => {
+  test(`clicking the solution's buttons in order solves the challenge ${name} @full`, async ({ page }) => {
     await page.goto(`${file}?exercise=${name}&name=Minji`);
     const moves: readonly string[] = beginningOf(exercises[name], 'Minji').exercise.moves.map(
       (move) => move.name,
     );
     for (const move of solutions[name]) {
       const button = page.locator('.exercise-moves > .button').nth(moves.indexOf(move));
-      // While it is watched what comes of the last one, nothing else can be done.
+      // The buttons are disabled while the previous move plays out.
       await expect(button).not.toHaveAttribute('aria-disabled', 'true', { timeout: 60_000 });
       await button.click();
     }
@@ -114,7 +114,7 @@ for (const name of exerciseNames)
   });
 
 for (const name of exerciseNames)
-  test(`each way to fail at ${name} has a moment that is shown once more @full`, async ({ page }) => {
+  test(`every failed attempt at the challenge ${name} offers a replay of the decisive event @full`, async ({ page }) => {
     const all: readonly string[] = beginningOf(exercises[name], 'Minji').exercise.moves.map(
       (move) => move.name,
     );
@@ -128,7 +128,7 @@ for (const name of exerciseNames)
     }
   });
 
-test('somebody answers in a node’s place, and is told what the protocol has answered @full', async ({
+test("the quiz shows the protocol's answer after each of the learner's answers @full", async ({
   page,
 }) => {
   await page.goto(`${file}?exercise=lostWord`);
@@ -147,7 +147,7 @@ test('somebody answers in a node’s place, and is told what the protocol has an
   await expect(page).toHaveURL(/node=raft&seed=2/);
 });
 
-test('who is a node goes on where the address says, and is told that another version has written it', async ({
+test('the quiz resumes from the URL and warns if another version of Quorate created that URL', async ({
   page,
 }) => {
   await page.goto(`${file}?node=paxos&seed=1&given=no.no&v=9.9.9`);
@@ -157,14 +157,14 @@ test('who is a node goes on where the address says, and is told that another ver
   await expect(page).toHaveURL(/given=no\.no\.[a-z]+&/);
 });
 
-test('alone there is nobody to hide a word from: none is a button', async ({ page }) => {
+test('values in a challenge are plain text, because there is no audience to hide them from', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto(`${file}?exercise=oldNews&moves=0`);
   await expect(page.getByRole('region', { name: 'History' }).getByText('pizza')).toBeVisible();
   await expect(page.getByRole('button', { name: 'pizza', exact: true })).toHaveCount(0);
 });
 
-test('free play goes on from a moment of its past, beside what had come of it, and the address holds that @full', async ({
+test('the playground branches from an earlier time, keeps the original branch and stores both in the URL @full', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
@@ -182,14 +182,14 @@ test('free play goes on from a moment of its past, beside what had come of it, a
   await goOn.click();
   await expect(page.getByRole('button', { name: 'Another way' })).toHaveAttribute('aria-current', 'true');
   await expect(page.getByRole('heading', { name: /leads\.$/ })).toBeVisible();
-  // The second half of a double press finds nothing else under the pointer.
+  // The button must not move, so that the second click of a double click cannot hit another control.
   expect(await goOn.boundingBox()).toEqual(place);
   await page.reload();
   await expect(page.getByRole('heading', { name: /leads\.$/ })).toBeVisible();
   await expect(page.getByRole('button', { name: 'First way' })).toBeVisible();
 });
 
-test('an address that was cut short says what to do, above a page that can be used', async ({ page }) => {
+test('a truncated URL shows instructions above a page that still works', async ({ page }) => {
   await page.goto(`${file}?free=3#stage~AQAAAXZ9T01OwkAYXXgH`);
   await expect(page.getByRole('alert')).toContainText('Copy all of it once more');
   await expect(page.getByRole('button', { name: /^Start/ })).toBeVisible();
@@ -200,7 +200,7 @@ test('an address that was cut short says what to do, above a page that can be us
   }
 });
 
-test('it shows a run that is over, saves it and opens it again; a file with a bad line disturbs nothing', async ({
+test('displays, saves and reopens a recording, and keeps showing it when an invalid file is opened', async ({
   page,
 }) => {
   const errors: Error[] = [];
@@ -209,7 +209,7 @@ test('it shows a run that is over, saves it and opens it again; a file with a ba
   await page.goto(`${file}?${new URLSearchParams({ scenario })}`);
   await expect(page.getByRole('alert')).toContainText('expect old is up');
   await expect(page.getByRole('heading', { name: /has crashed, and nobody leads/ })).toBeVisible();
-  // Nothing can be done in it, and nothing is offered.
+  // A recording is read-only, so the inspector has no buttons.
   await page.locator('.disc .fill').first().click();
   await expect(page.getByRole('heading', { name: /^Waiting for/ })).toBeVisible();
   await expect(page.locator('.inspector').getByRole('button')).toHaveCount(0);
@@ -235,8 +235,8 @@ test('it shows a run that is over, saves it and opens it again; a file with a ba
   expect(errors).toEqual([]);
 });
 
-// Only Chromium is sure to be there for npm test.
-test('so it does in Firefox @full', async () => {
+// Tagged @full because `npm test` can only rely on Chromium being installed.
+test('a challenge can be solved on the offline page in Firefox @full', async () => {
   const browser = await startFirefox();
   try {
     const page = await browser.newPage();
@@ -249,7 +249,7 @@ test('so it does in Firefox @full', async () => {
   }
 });
 
-test('and in Safari’s engine @full', async () => {
+test('a challenge can be solved on the offline page in WebKit @full', async () => {
   const safari = await startSafari(phone.width, phone.height);
   const said = (): string | undefined => document.querySelector('.exercise-verdict')?.textContent;
   try {

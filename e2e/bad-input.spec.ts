@@ -7,8 +7,8 @@ import { quiet, test } from './support/live.js';
 import { startServer } from './support/server.js';
 import { agreed, entered, host, leaderOf, meshed, nth, openRoom, startRaft, Tab } from './support/tabs.js';
 
-test.describe('a page that is in no room', () => {
-  test('says so to whatever is asked', async ({ page, server }) => {
+test.describe('a page that has not joined a room', () => {
+  test('rejects API calls with not-in-room', async ({ page, server }) => {
     await page.goto(server.url);
     const tab = new Tab(page);
     for (const call of [
@@ -22,7 +22,7 @@ test.describe('a page that is in no room', () => {
     expect(await page.evaluate(() => window.quorate.history())).toEqual([]);
   });
 
-  test('is told why it can’t enter a room that there is not, or under a name that is none', async ({
+  test('shows an error for an unknown room code or an invalid name', async ({
     page,
     server,
   }) => {
@@ -42,7 +42,7 @@ test.describe('a page that is in no room', () => {
     }
   });
 
-  test('can’t join under an empty or an overlong name, and those in the room notice nothing', async ({
+  test('cannot join with an empty or overlong name, and does not appear in the room', async ({
     context,
     server,
   }) => {
@@ -55,7 +55,7 @@ test.describe('a page that is in no room', () => {
     }
   });
 
-  test('can’t enter a full room @full', async ({ page }) => {
+  test('cannot join a full room @full', async ({ page }) => {
     const membersMax = 3;
     const server = await startServer(0, '--members', String(membersMax));
     const members: Socket[] = [];
@@ -87,20 +87,20 @@ test.describe('a page that is in no room', () => {
   });
 });
 
-/** Of a node id's shape. */
+/** Returns a deterministic string in the format of a node ID. */
 function nodeIdLike(i: number): string {
   const letters = 'abcdefghijklmnopqrstuvwxyz234567';
   const hash = createHash('sha256').update(`member ${i}`).digest();
   return Array.from({ length: 26 }, (_, at) => letters[(hash[at] ?? 0) % 32]).join('');
 }
 
-test.describe('in a room', () => {
+test.describe('invalid input in a room', () => {
   let context: BrowserContext;
   let tabs: Tab[];
-  /** What the guest's page has of the channels to the others: set before its scripts run. */
+  /** The guest's page. An init script records its data channels to the other tabs. */
   let guest: Page;
 
-  // One room serves them all: what is refused must change nothing.
+  // All tests share one room, because a rejected call must not change anything.
   test.beforeAll(async ({ browser, server }) => {
     context = await browser.newContext(quiet);
     tabs = await openRoom(context, server.url, ['ada', 'jun']);
@@ -112,7 +112,7 @@ test.describe('in a room', () => {
   });
   test.afterAll(() => context.close());
 
-  test('where nothing runs, what needs a run says so', async () => {
+  test('calls that need a run fail with not-running when there is none', async () => {
     for (const call of [
       "submit({ op: 'get', path: '/a' })",
       'stop()',
@@ -124,7 +124,7 @@ test.describe('in a room', () => {
       expect(await host(tabs).codeOf(`quorate.${call}`), call).toBe('not-running');
   });
 
-  test('what can’t be started is refused with the reason', async () => {
+  test('start() rejects invalid arguments with a specific error code', async () => {
     const first = host(tabs);
     const [a, b] = await Promise.all(tabs.map((tab) => tab.id()));
     const cases = [
@@ -147,12 +147,12 @@ test.describe('in a room', () => {
     expect((await first.status()).run).toBeNull();
   });
 
-  test.describe('with a run', () => {
+  test.describe('during a run', () => {
     test.beforeAll(async () => {
       await startRaft(tabs);
       await nth(tabs, 1).submit({ op: 'put', path: '/a', value: 'kept' });
     });
-    // Whatever was refused, everything else goes on as it was.
+    // After each rejected input, the cluster must still work and hold the same data.
     test.afterEach(async () => {
       expect(await nth(tabs, 1).submit({ op: 'get', path: '/a' })).toMatchObject({
         value: 'kept',
@@ -162,7 +162,7 @@ test.describe('in a room', () => {
       await agreed(tabs);
     });
 
-    test('no command that is none is taken', async () => {
+    test('submit() rejects malformed commands without adding them to the history', async () => {
       const before = await host(tabs).page.evaluate(() => window.quorate.history().length);
       for (const command of [
         'undefined',
@@ -193,7 +193,7 @@ test.describe('in a room', () => {
       expect(await host(tabs).page.evaluate(() => window.quorate.history().length)).toBe(before);
     });
 
-    test('no fault, pace, node or second run that is none is taken', async () => {
+    test('rejects invalid faults, invalid speeds, unknown nodes and a second run', async () => {
       const cases = [
         [`start({ protocol: 'raft' })`, 'already-running'],
         [`faults.set('cut')`, 'bad-fault'],
@@ -221,7 +221,7 @@ test.describe('in a room', () => {
       expect(await host(tabs).status()).toMatchObject({ pace: 1, paused: false });
     });
 
-    test('who is not the host drives nothing but its own node', async () => {
+    test("a guest cannot control the run or other tabs' nodes", async () => {
       const other = await nth(tabs, 1).id();
       for (const call of [
         `start({ protocol: 'raft' })`,
@@ -243,7 +243,7 @@ test.describe('in a room', () => {
       expect(await host(tabs).status()).toMatchObject({ running: true, pace: 1, paused: false });
     });
 
-    test('a tab that sends garbage over its links is warned of, and harms nobody', async () => {
+    test('garbage from one tab logs a warning and does not affect the other tabs', async () => {
       const id = await nth(tabs, 2).id();
       const { reign } = await host(tabs).status();
       const warned = host(tabs).page.waitForEvent('console', {

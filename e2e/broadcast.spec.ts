@@ -22,7 +22,10 @@ test.afterEach(async () => {
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().run === null);
 });
 
-/** Starts a protocol with three voters, and these: the other tabs take part without a vote. */
+/**
+ * Starts a protocol whose voters are the first three tabs and the nodes in `more`. The other tabs take part
+ * as non-voters.
+ */
 async function start(protocol: string, options: string, ...more: readonly string[]): Promise<void> {
   const voters = [...(await Promise.all(tabs.slice(0, 3).map((tab) => tab.id()))), ...more];
   await host(tabs).page.evaluate(
@@ -36,7 +39,7 @@ for (const [protocol, options] of [
   ['best-effort', '{}'],
   ['reliable', '{"uniform": true, "fifo": true}'],
 ] as const) {
-  test(`${protocol} broadcast delivers in every tab of a run what any of them broadcasts, each once`, async () => {
+  test(`${protocol} broadcast delivers each message exactly once in every tab, whether or not its sender is a voter`, async () => {
     await start(protocol, options);
     const [first, last] = [nth(tabs, 1), nth(tabs, 3)];
     const id = await broadcast(first, 'from a voter');
@@ -53,7 +56,7 @@ for (const [protocol, options] of [
   });
 }
 
-/** Nothing of the lab comes through between the two sides, in either direction. */
+/** Cuts the data plane between the two sides, in both directions. */
 async function cutApart([left, right]: Sides): Promise<void> {
   const [few, many] = await Promise.all(
     [left, right].map((side) => Promise.all(side.map((tab) => tab.id()))),
@@ -72,7 +75,7 @@ async function cutApart([left, right]: Sides): Promise<void> {
   );
 }
 
-test('gossip: what two sides have said apart, all have once the cut has healed @full', async () => {
+test('gossip delivers the messages from both sides of a partition to all nodes after it heals @full', async () => {
   await start('gossip', '{}');
   const sides: Sides = [tabs.slice(0, 2), tabs.slice(2)];
   await broadcast(nth(tabs, 4), 'together');
@@ -85,7 +88,7 @@ test('gossip: what two sides have said apart, all have once the cut has healed @
   await haveAll(tabs, [...all, 'together again']);
 });
 
-/** Whom the tab's node suspects, as far as its server has been told. */
+/** Returns the nodes that this tab's server suspects, according to its latest state event. */
 function suspectedBy(tab: Tab): Promise<string[]> {
   return tab.page.evaluate(() => {
     const [self, { run }] = [window.quorate.nodeId(), window.quorate.status()];
@@ -100,7 +103,7 @@ function suspectedBy(tab: Tab): Promise<string[]> {
   });
 }
 
-test('a frozen sender is suspected though its links stand, and others relay what it has said @full', async ({
+test('a frozen sender is suspected although its links stay up, and other nodes relay its messages @full', async ({
   launchOptions,
   server,
 }) => {
@@ -111,19 +114,20 @@ test('a frozen sender is suspected though its links stand, and others relay what
     await meshed(tabs, 1);
     await hide(browser, [sender]);
     const from = await sender.evaluate(() => window.quorate.nodeId());
-    // No rounds of digests: what one lacks comes by its sender, or by those that suspect the sender; voters would speak for one
-    // without a vote. And patience: who is slow on a machine with more to do than this test must not be taken for frozen.
+    // Digest exchange is disabled, so a missing message can only come from its sender or from a node that
+    // suspects the sender. The sender is a voter, because voters would relay for a non-voter anyway. The long
+    // acceptable pause keeps a slow node on a busy machine from being suspected.
     await start('reliable', '{"syncEveryMs": 0, "detector": {"acceptablePauseMs": 3000}}', from);
     const [witness, lacking, ...others] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2), nth(tabs, 3)];
     const to = await lacking.id();
     await sender.evaluate(() => window.quorate.broadcast('to all'));
     await haveAll(tabs, ['to all']);
-    // In one direction alone: to both ends the link is up.
+    // Cut one direction only, so that both ends still consider the link up.
     await host(tabs).page.evaluate(
       ([a = '', b = '']) => window.quorate.faults.set([{ kind: 'cut', from: a, to: b }]),
       [from, to],
     );
-    // Its heartbeats tell when the cut has come into force there.
+    // A dropped heartbeat shows that the cut has taken effect at the sender.
     await sender.waitForFunction(
       () => window.quorate.trace().some((event) => event.type === 'lost' && event.reason === 'cut'),
       { polling: 50 },
@@ -142,7 +146,7 @@ test('a frozen sender is suspected though its links stand, and others relay what
   }
 });
 
-/** How often in this run the link between the tab's node and that one has ended. */
+/** Counts how often the link between this tab's node and `peer` has gone down in the current run. */
 function linksEnded(tab: Tab, peer: string): Promise<number> {
   return tab.page.evaluate((other) => {
     const [self, { run }] = [window.quorate.nodeId(), window.quorate.status()];

@@ -2,7 +2,10 @@ import { expect, type Page, type Route } from '@playwright/test';
 import { test } from './support/live.js';
 import { openRoom, startRaft, without } from './support/tabs.js';
 
-/** Keeps everything on this page from running until the answer is called for: it waits for a request that nobody answers. */
+/**
+ * Blocks the page's main thread with a synchronous request. Returns a function that answers the request and
+ * unblocks the page.
+ */
 async function hold(page: Page): Promise<() => Promise<void>> {
   let answer: (route: Route) => void = () => undefined;
   const asked = new Promise<Route>((resolve) => {
@@ -21,10 +24,10 @@ async function hold(page: Page): Promise<() => Promise<void>> {
   };
 }
 
-test('labs speak with each other while their pages have no time @full', async ({ context, server }) => {
+test("node workers exchange messages while their pages' main threads are blocked @full", async ({ context, server }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   const leader = await startRaft(tabs);
-  // The first one may still go through the pages.
+  // The first command may still be routed through the main threads.
   await leader.submit({ op: 'put', path: '/a', value: 0 });
   const releases = await Promise.all(without(tabs, leader).map(({ page }) => hold(page)));
   for (let value = 1; value <= 5; value += 1)

@@ -4,10 +4,13 @@ import { withoutWebRtc } from './support/connections.js';
 import { test } from './support/live.js';
 import { linkedBy, openTab } from './support/tabs.js';
 
-/** Five tabs and four programs share this machine, and what is tested here is not how fast Raft is. */
+/**
+ * Generous timeouts, because five tabs and four processes share the machine and the test does not measure
+ * Raft's speed.
+ */
 const slow = { electionTimeoutMinMs: 4000, electionTimeoutMaxMs: 8000, heartbeatMs: 1000 } as const;
 
-test('tabs without WebRTC decide across two servers, after one is killed, and after Redis has restarted @full', async ({
+test('tabs without WebRTC commit commands across two signaling servers, also after a server is killed and Redis restarts @full', async ({
   context,
 }) => {
   test.setTimeout(600_000);
@@ -21,7 +24,7 @@ test('tabs without WebRTC decide across two servers, after one is killed, and af
       tabs.push(await openTab(context, `${url}/?room=${code}&name=${name}`));
       await linkedBy(tabs, 'relayed');
     };
-    // A put that falls into an election may end without an answer.
+    // Retry, because a put that coincides with an election may get no response.
     const decide = (value: string) =>
       expect(async () => {
         await tabs.at(-1)?.submit({ op: 'put', path: '/lunch', value });

@@ -7,12 +7,12 @@ import { HostileTab } from './support/hostile.js';
 import { test } from './support/live.js';
 import { host, leaderOf, meshed, nth, openRoom, openTab, startRaft, type Tab } from './support/tabs.js';
 
-/** Runs an expression of `window.quorate` at a tab. */
+/** Evaluates an expression on `window.quorate` in a tab and asserts that it succeeds. */
 async function does(tab: Tab, expression: string): Promise<void> {
   expect(await tab.codeOf(`quorate.${expression}`), expression).toBe('ok');
 }
 
-/** The link that the lobby shows and the QR code holds. */
+/** Returns the invite link that the lobby shows and the QR code encodes. */
 async function linkOf(tab: Tab, origin: string): Promise<string> {
   const { code, hostKey } = await tab.room();
   return `${origin}/?room=${code}&key=${hostKey}`;
@@ -23,7 +23,7 @@ async function refusedAt(tab: Tab): Promise<string[]> {
 }
 
 test.describe('the host', () => {
-  test('may close its tab: a co-host drives the room, and reopened it is host again @full', async ({
+  test('can close its tab while a co-host controls the room, and is host again after reopening it @full', async ({
     context,
     server,
   }) => {
@@ -52,7 +52,7 @@ test.describe('the host', () => {
     await meshed([again, jun, mia]);
     expect(await again.id()).toBe(adaId);
     await expect.poll(async () => (await again.room()).students).toBe('nothing');
-    expect(await again.room()).toMatchObject({ host: true, trust: 'own', refused: [] });
+    expect(await again.room()).toMatchObject({ host: true, trust: 'own', rejectedUpdates: [] });
     expect(await again.status()).toMatchObject({ pace: 0.5 });
     await does(again, `members.dismiss('${await jun.id()}')`);
     await expect.poll(async () => (await jun.room()).coHost).toBe(false);
@@ -62,7 +62,7 @@ test.describe('the host', () => {
   });
 });
 
-test('students may do what the host lets them, on their screen and at the tab that decides @full', async ({
+test('student permissions are enforced both in the UI and by the tab that receives a remote command @full', async ({
   context,
   server,
 }) => {
@@ -80,11 +80,11 @@ test('students may do what the host lets them, on their screen and at the tab th
   await eve.page.getByRole('button', { name: 'My node' }).click();
   await expect(eve.page.getByRole('button', { name: 'Crash' })).toHaveAttribute('aria-disabled', 'true');
   await expect(eve.page.getByText('The host lets nobody crash their node now.').first()).toBeVisible();
-  // Past its own screen: whoever is asked checks, too.
+  // Bypass the sender's own check: the receiving tab must check the permission too.
   const permit = { type: 'change', change: { kind: 'permit', students: 'everything' } };
   await eve.sendSystem({ type: 'order', id: 1, order: permit });
   await eve.sendSystem({ type: 'order', id: 2, order: { type: 'node', action: 'crash' } });
-  // What is refused for its form alone shows that all before it was looked at.
+  // The warning about this malformed command proves that the earlier ones have been processed.
   await eve.sendSystem({ type: 'order', id: 3, order: { type: 'node', action: 'melt' } });
   await expect.poll(() => eve.said.filter((line) => line.includes('(system, malformed)'))).not.toEqual([]);
   expect(await nth(tabs, 1).codeOf(`quorate.crash('${adaId}')`)).toBe('not-host');
@@ -110,10 +110,10 @@ test('students may do what the host lets them, on their screen and at the tab th
   await does(eve.tab, `start({ protocol: 'raft' })`);
   for (const call of [`members.remove('${adaId}')`, `permit('nothing')`, 'endRoom()'])
     expect(await eve.tab.codeOf(`quorate.${call}`), call).toBe('not-host');
-  expect(await ada.room()).toMatchObject({ students: 'everything', refused: [] });
+  expect(await ada.room()).toMatchObject({ studentPermissions: 'everything', rejectedUpdates: [] });
 });
 
-test('a forged, a foreign and a replayed room document are refused, shown, and told to their sender @full', async ({
+test('forged, foreign and replayed room documents are rejected, shown in the UI and reported to their sender @full', async ({
   context,
   server,
 }) => {
@@ -128,7 +128,7 @@ test('a forged, a foreign and a replayed room document are refused, shown, and t
   const current = await keptDocument(eve);
   const { version } = await ada.room();
 
-  // Eve ends the room in the host's name, as well as she can.
+  // Eve tries to end the room by impersonating the host.
   const own = await signer();
   const ended = { ...createDocument(code, own.node, Date.now()), version: version + 1, ended: true };
   const foreign = await founded(own, ended);
@@ -137,7 +137,7 @@ test('a forged, a foreign and a replayed room document are refused, shown, and t
   await expect.poll(() => refusedAt(ada)).toEqual(['forged']);
   await eve.sendSystem({ type: 'document', document: foreign });
   await expect.poll(() => refusedAt(ada)).toEqual(['forged', 'other-host']);
-  // Once no copy of it can be under way any more, it is replayed.
+  // An old version only counts as a replay once no copy of it can still be in flight, so retry until then.
   await expect(async () => {
     await eve.sendSystem({ type: 'document', document: first });
     for (const tab of tabs) expect(await refusedAt(tab)).toEqual(['forged', 'other-host', 'older']);
@@ -145,14 +145,14 @@ test('a forged, a foreign and a replayed room document are refused, shown, and t
 
   for (const kind of ['forged', 'other-host', 'older'])
     await expect.poll(() => eve.said.filter((line) => line.includes(`(document, ${kind})`))).not.toEqual([]);
-  for (const tab of tabs) expect(await tab.room()).toMatchObject({ version, students: 'nothing' });
+  for (const tab of tabs) expect(await tab.room()).toMatchObject({ version, studentPermissions: 'nothing' });
   await jun.page.getByRole('button', { name: /^\d+ refused$/ }).click();
   await expect(jun.page.getByText('eve sent a forged change of the room.')).toBeVisible();
   await expect(jun.page.getByText('eve sent an older state of the room again.')).toBeVisible();
 });
 
-test.describe('the link', () => {
-  test('names the host: whoever comes by it trusts no other, and says that the server lied @full', async ({
+test.describe('the invite link', () => {
+  test("pins the host's key, so a tab that joins by it rejects any other host and shows a warning @full", async ({
     context,
     server,
   }) => {
@@ -170,7 +170,7 @@ test.describe('the link', () => {
     const misled = await openTab(context, `${link.slice(0, -4)}aaaa&name=lea`);
     await expect(misled.page.getByRole('heading', { name: 'The server lied' })).toBeVisible();
     await expect(misled.page.getByRole('alert')).toContainText('another host');
-    expect(await misled.room()).toMatchObject({ version: 0, trust: null, astray: true });
+    expect(await misled.room()).toMatchObject({ version: 0, trust: null, hostMismatch: true });
     expect(await refusedAt(misled)).toContain('other-host');
     const misledId = await misled.id();
     await expect.poll(async () => (await ada.seen(misledId))?.watching).toBe(true);
@@ -179,14 +179,14 @@ test.describe('the link', () => {
     expect(await misled.status()).toMatchObject({ run: null });
   });
 
-  test('with half a key is refused: too many hosts would fit it', async ({ context, server }) => {
+  test('is rejected if its key is truncated, because a short key would match too many hosts', async ({ context, server }) => {
     const page = await context.newPage();
     await page.goto(`${server.url}/?room=maple-otter-42&name=lea&key=abcd`);
     await expect(page.getByRole('alert')).toContainText('not whole');
   });
 });
 
-test('a room that its host has ended is over for all, those included who were away, and nobody revives it @full', async ({
+test('a room that the host has ended stays ended for all tabs, including those that were offline @full', async ({
   context,
   server,
 }) => {
@@ -204,13 +204,14 @@ test('a room that its host has ended is over for all, those included who were aw
   await isOver(jun.page);
   const addressOfAda = ada.page.url();
   for (const { page } of [ada, jun]) await page.close();
-  // Mia missed it, and nobody who knows is there: she goes on, until the host's page is opened again, which tells her.
+  // Mia missed the end, and no tab that knows of it is open. Her tab continues until the host's page reopens
+  // and informs it.
   const again = (await openTab(context, addressOfMia)).page;
   const hostAgain = await context.newPage();
   await hostAgain.goto(addressOfAda);
   for (const page of [hostAgain, again]) await isOver(page);
   await hostAgain.close();
-  // From now on she is one of those who know, and tells whoever comes.
+  // Mia's tab has now stored the end of the room and passes it on to every tab that joins.
   await again.reload();
   await isOver(again);
   const stranger = await context.newPage();
@@ -221,7 +222,7 @@ test('a room that its host has ended is over for all, those included who were aw
   expect(await again.evaluate(() => window.quorate.room().code)).not.toBe(code);
 });
 
-test('a tab that was removed is told so, leaves, and comes back once the host lets it in again @full', async ({
+test('a removed tab shows a notice, leaves the room and can rejoin once the host readmits it @full', async ({
   context,
   server,
 }) => {
@@ -235,7 +236,7 @@ test('a tab that was removed is told so, leaves, and comes back once the host le
   for (const tab of [ada, jun]) await expect.poll(() => tab.seen(id)).toBeUndefined();
   await mia.page.reload();
   await expect(mia.page.getByRole('alert')).toContainText('The host has removed this tab');
-  // Whoever forgets that it was removed is reminded.
+  // A tab that has lost its record of the removal is removed again.
   await forgetRooms(mia.page);
   await mia.page.goto(address);
   await expect(mia.page.getByRole('alert')).toContainText('The host has removed this tab');
@@ -247,8 +248,8 @@ test('a tab that was removed is told so, leaves, and comes back once the host le
   expect(await mia.id()).toBe(id);
 });
 
-test.describe('a room that was kept', () => {
-  test('says from when it is where nobody is in it, and asks: go on, or open a new one @full', async ({
+test.describe('a stored room', () => {
+  test('shows its date when reopened with no other tab present, and offers to open a new room @full', async ({
     context,
     server,
   }) => {
@@ -259,7 +260,7 @@ test.describe('a room that was kept', () => {
     for (const tab of tabs) await tab.close();
     const back = await openTab(context, addresses[0] ?? '');
     await expect(back.page.getByText(/You come back to a room of .*20\d\d/)).toBeVisible();
-    // It goes on meanwhile, and once somebody comes there is no question.
+    // The room works in the meantime, and the prompt disappears once another tab joins.
     expect(await back.room()).toMatchObject({ code, host: true });
     const junAgain = await openTab(context, addresses[1] ?? '');
     await meshed([back, junAgain]);
@@ -293,7 +294,7 @@ function founded(by: Signer, document: RoomDocument): Promise<SignedDocument> {
   );
 }
 
-/** The version of the room that a tab has on its disk, as it was signed. */
+/** Reads the signed room document that the tab has stored in IndexedDB. */
 async function keptDocument(eve: HostileTab): Promise<SignedDocument> {
   const fields = await eve.page.evaluate(async () => {
     const kept = await new Promise<{ document: { [field: string]: Uint8Array } }[]>((resolve, reject) => {
@@ -321,7 +322,7 @@ async function keptDocument(eve: HostileTab): Promise<SignedDocument> {
   };
 }
 
-/** Makes this page's browser forget all rooms. */
+/** Deletes all stored rooms from this page's IndexedDB. */
 function forgetRooms(page: Page): Promise<void> {
   return page.evaluate(
     () =>

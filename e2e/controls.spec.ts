@@ -17,7 +17,7 @@ import {
 let context: BrowserContext;
 let tabs: Tab[];
 
-// One room serves them all: each test leaves it calm.
+// All tests share one room. Each test clears its faults afterwards.
 test.beforeAll(async ({ browser, server }) => {
   context = await browser.newContext(quiet);
   tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
@@ -37,7 +37,7 @@ function setFaults(faults: readonly Fault[]): Promise<readonly string[]> {
   return host(tabs).page.evaluate((given) => window.quorate.faults.set(given), faults);
 }
 
-/** The time of the tab's lab clock when it was paused; null while it is not. */
+/** Returns the cluster time at which the tab was paused, or null if it is not paused. */
 function pausedAtMs(tab: Tab): Promise<number | null> {
   return tab.page.evaluate(() => {
     const self = window.quorate.nodeId();
@@ -48,7 +48,7 @@ function pausedAtMs(tab: Tab): Promise<number | null> {
 
 const put = (tab: Tab, path: string, value: Json) => tab.submit({ op: 'put', path, value });
 
-test('a tab crashes its own node and restarts it: the page stays, and the node recovers from its disk', async () => {
+test('a tab crashes and restarts its own node without reloading, and the node recovers from its disk', async () => {
   const [first, tab] = [host(tabs), nth(tabs, 1)];
   await put(tab, '/crash', 1);
   await agreed(tabs);
@@ -71,7 +71,7 @@ test('a tab crashes its own node and restarts it: the page stays, and the node r
   expect(await tab.submit({ op: 'get', path: '/crash' })).toMatchObject({ value: 1 });
 });
 
-test('the host crashes and restarts the leader of another tab, and another leads meanwhile @full', async () => {
+test('the host crashes and restarts a leader in another tab, and a new leader is elected in between @full', async () => {
   let leader = await leaderOf(tabs);
   if (leader === host(tabs)) {
     await leader.page.evaluate(() => window.quorate.crash());
@@ -90,7 +90,7 @@ test('the host crashes and restarts the leader of another tab, and another leads
   await agreed(tabs);
 });
 
-test('calm restarts what was crashed, ends the faults and resumes', async () => {
+test('clearFaults() restarts crashed nodes, removes all faults and resumes the run', async () => {
   const [first, other] = [host(tabs), nth(tabs, 2)];
   await first.page.evaluate((node) => window.quorate.crash(node), await other.id());
   await setFaults([{ kind: 'drop', from: '*', to: '*' }]);
@@ -107,7 +107,7 @@ test('calm restarts what was crashed, ends the faults and resumes', async () => 
   await agreed(tabs);
 });
 
-test('pause holds every clock and message, and resume lets them go on', async ({ server }) => {
+test('pause() stops all clocks and messages, and resume() continues them', async ({ server }) => {
   const [first, second] = [host(tabs), nth(tabs, 1)];
   const { reign } = await first.status();
   await first.page.evaluate(() => window.quorate.pause());
@@ -116,7 +116,7 @@ test('pause holds every clock and message, and resume lets them go on', async ({
   const pending = put(second, '/paused', 1).finally(() => {
     answered = true;
   });
-  // The system plane goes on: a late guest comes in, and each node tells it how it is.
+  // The control plane is not paused: a guest can still join and receives each node's state.
   const guest = await openTab(context, `${server.url}/?room=${await first.code()}&watch=1`);
   const told = (id: string) =>
     guest.page.evaluate(
@@ -135,16 +135,16 @@ test('pause holds every clock and message, and resume lets them go on', async ({
   expect((await first.status()).reign).toBe(reign);
 });
 
-test('slow motion gives every message a time on its way, and the lab a slower clock', async () => {
+test('slow motion slows cluster time and adds a transit delay to every message', async () => {
   const first = host(tabs);
   await first.page.evaluate(() => window.quorate.pace.set(10));
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().pace === 0.1);
   const id = await first.id();
-  /** Both clocks of the newest event that this node has told at a tenth of the pace. */
+  /** Returns the cluster time and wall time of this node's latest event at a tenth of the speed. */
   const clocks = () =>
     first.page.evaluate((node) => {
       const events = window.quorate.trace().filter((event) => event.node === node);
-      // The page knows the pace before the node's trace tells of it; an earlier change is not this one.
+      // The page learns of the new speed before the node's trace reports it, so ignore earlier speed changes.
       const since = events.findLastIndex((event) => event.type === 'pace');
       const change = events[since];
       const isSlow = change?.type === 'pace' && change.pace === 0.1;
@@ -153,7 +153,7 @@ test('slow motion gives every message a time on its way, and the lab a slower cl
     }, id);
   await expect.poll(clocks).not.toBeNull();
   const from = await clocks();
-  if (from === null) throw new Error('the node told nothing');
+  if (from === null) throw new Error('The node reported no event at the new speed.');
   await expect.poll(async () => (await clocks())?.atMs ?? 0).toBeGreaterThan(from.atMs + 200);
   const to = await clocks();
   const ratio = ((to?.wallMs ?? 0) - from.wallMs) / ((to?.atMs ?? 0) - from.atMs);
@@ -167,12 +167,13 @@ test('slow motion gives every message a time on its way, and the lab a slower cl
       .flatMap((event) => (event.type === 'arrived' ? [event.dueAtMs - event.atMs] : []));
   }, id);
   expect(waits.length).toBeGreaterThan(0);
-  // 25 ms of the lab make a second at the pace of 1/40; near real time, a little less is added.
+  // 25 ms of cluster time take one second at a speed of 1/40. Closer to real time, slightly less delay is
+  // added.
   expect(Math.min(...waits)).toBeGreaterThan(20);
   expect(Math.max(...waits)).toBeLessThanOrEqual(25);
 });
 
-test('at a tenth of the pace, an election waits its whole timeout of the lab @full', async () => {
+test('at a tenth of the speed, a follower waits for the full election timeout in cluster time @full', async () => {
   const leader = await leaderOf(tabs);
   const [others, id] = [without(tabs, leader), await leader.id()];
   const { reign } = await leader.status();
@@ -193,7 +194,7 @@ test('at a tenth of the pace, an election waits its whole timeout of the lab @fu
 
 for (const kind of ['drop', 'delay', 'duplicate'] as const) {
   const tag = kind === 'drop' ? '' : ' @full';
-  test(`a ${kind} fault touches messages of its direction, is counted, and the cluster goes on${tag}`, async () => {
+  test(`a ${kind} fault affects messages in its direction and is traced, and the cluster keeps working${tag}`, async () => {
     const leader = await leaderOf(tabs);
     const follower = nth(without(tabs, leader), 0);
     const [from, to] = [await leader.id(), await follower.id()];
@@ -226,7 +227,7 @@ for (const kind of ['drop', 'delay', 'duplicate'] as const) {
   });
 }
 
-test('history tells two lines an operation, as documented', async () => {
+test('history() records an invocation and a completion for each operation, in the documented format', async () => {
   const tab = nth(tabs, 1);
   const before = await tab.page.evaluate(() => window.quorate.history().length);
   await put(tab, '/h', 1);
@@ -263,7 +264,7 @@ test('history tells two lines an operation, as documented', async () => {
   expect(times).toEqual(times.toSorted((a, b) => a - b));
 });
 
-test('the trace is read on from where one had read', async () => {
+test('trace(offset) returns the events from that offset onwards', async () => {
   const tab = nth(tabs, 2);
   await put(tab, '/t', 1);
   const pieces = await tab.page.evaluate(() => {
@@ -278,7 +279,7 @@ test('the trace is read on from where one had read', async () => {
   expect(nodes.sort()).toEqual((await Promise.all(tabs.map((each) => each.id()))).sort());
 });
 
-test('a watching page sees the room and the run, and is no node', async ({ server }) => {
+test('a spectator tab sees the room and the run but is not a node', async ({ server }) => {
   const code = await host(tabs).code();
   const watching = await openTab(context, `${server.url}/?room=${code}&watch=1`);
   await watching.page.waitForFunction(

@@ -19,7 +19,7 @@ test.afterEach(async () => {
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().run === null);
 });
 
-/** The host chooses a protocol in the lobby, and starts it with all four tabs. */
+/** Selects a protocol in the host's lobby and starts it with all four tabs. */
 async function startByHand(name: string): Promise<Page> {
   const { page } = host(tabs);
   await page.getByRole('button', { name: 'Room', exact: true }).click();
@@ -31,7 +31,7 @@ async function startByHand(name: string): Promise<Page> {
   return page;
 }
 
-/** What a node's column shows, from the top. */
+/** Returns the messages in a node's delivery column, from top to bottom. */
 function column(page: Page, name: string): Promise<string[]> {
   const panel = page.locator('.delivery-column').filter({ has: page.locator(`h3:text-is("${name}")`) });
   return panel.locator('ol .delivery > .clip').allInnerTexts();
@@ -42,7 +42,7 @@ async function say(page: Page, text: string): Promise<void> {
   await page.getByRole('button', { name: 'Send' }).click();
 }
 
-test('best effort: who crashes half way leaves some without, and the Stage shows who @full', async () => {
+test('best-effort broadcast: when the sender crashes midway, the cluster view shows which node missed the message @full', async () => {
   const page = await startByHand('Best-effort broadcast');
   await say(page, 'good morning');
   for (const name of ['ada', 'jun', 'minji', 'sora'])
@@ -56,11 +56,11 @@ test('best effort: who crashes half way leaves some without, and the Stage shows
   await expect(lacking.getByText('not delivered here')).toHaveCount(1);
 });
 
-test('reliable: who crashes half way has told somebody who tells the others @full', async () => {
+test('reliable broadcast: when the sender crashes midway, a receiver relays the message to the others @full', async () => {
   const page = await startByHand('Reliable broadcast');
   await page.getByRole('button', { name: 'Crash half way' }).click();
   await expect(page.getByRole('button', { name: 'Come back' })).toBeVisible();
-  // All stands still where somebody lacks it: there is something to ask.
+  // The run pauses automatically while a node lacks the message, so that the class can be polled.
   const goOn = async (): Promise<void> => {
     const { paused } = await page.evaluate(() => window.quorate.status());
     if (paused) await page.evaluate(() => window.quorate.resume());
@@ -69,7 +69,7 @@ test('reliable: who crashes half way has told somebody who tells the others @ful
     await expect.poll(() => goOn().then(() => column(page, name))).toEqual(['hello']);
 });
 
-test('two that speak at once are heard in another order where the one’s word takes longer @full', async () => {
+test('best-effort broadcast: a node with a delayed link delivers two messages in a different order @full', async () => {
   const page = await startByHand('Best-effort broadcast');
   const [first, second, listener] = [nth(tabs, 1), nth(tabs, 2), nth(tabs, 3)];
   const [from, to] = [await first.id(), await listener.id()];
@@ -88,7 +88,7 @@ test('two that speak at once are heard in another order where the one’s word t
   await expect(page.getByText('1 in another order')).toBeVisible();
 });
 
-test('what is said through Raft stands in the same order everywhere, and once after a restart @full', async () => {
+test('broadcasts through Raft appear in the same order on every node, without duplicates after a restart @full', async () => {
   const page = await startByHand('Raft');
   await expect.poll(() => page.evaluate(() => window.quorate.status().leader)).not.toBeNull();
   await page.getByText('Type it yourself').click();

@@ -23,7 +23,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => server.close());
 
-/** Runs the whole suite in a page, and names the cases that failed. */
+/** Runs the disk acceptance suite in a page and returns the cases that failed. */
 async function runAll(page: Evaluates, kind: 'opfs' | 'indexeddb'): Promise<readonly string[]> {
   const call = callOn<Harness>(page);
   const cases = await call('cases');
@@ -46,7 +46,7 @@ test('the IndexedDB disk passes the acceptance suite', async ({ page }) => {
   expect(await runAll(page, 'indexeddb')).toEqual([]);
 });
 
-test('on plain http, where there is no OPFS, the IndexedDB disk is chosen and passes the acceptance suite @full', async ({
+test('falls back to the IndexedDB disk on plain HTTP, where it passes the acceptance suite @full', async ({
   launchOptions,
 }) => {
   const browser: Browser = await chromium.launch({
@@ -63,7 +63,7 @@ test('on plain http, where there is no OPFS, the IndexedDB disk is chosen and pa
   }
 });
 
-// Only Chromium is sure to be there for npm test.
+// Tagged @full because `npm test` can only rely on Chromium being installed.
 test('Firefox passes the acceptance suite with both disks @full', async () => {
   const browser = await startFirefox();
   try {
@@ -76,7 +76,7 @@ test('Firefox passes the acceptance suite with both disks @full', async () => {
   }
 });
 
-test('in a secure context the disk is in OPFS, and found again', async ({ call, page }) => {
+test('creates the disk in OPFS in a secure context and finds it again after a reload', async ({ call, page }) => {
   expect(await call('hasDisk', 'node')).toBe(false);
   expect(await call('hold', 1, 'any', 'node', null)).toBe('opfs created');
   expect(await call('set', 1, 'k')).toBe('ok');
@@ -86,20 +86,20 @@ test('in a secure context the disk is in OPFS, and found again', async ({ call, 
   expect(await call('keys', 1)).toEqual(['k']);
 });
 
-test('a node whose disk began in IndexedDB stays there', async ({ call }) => {
+test('keeps using IndexedDB for a node whose disk was created there', async ({ call }) => {
   expect(await call('hold', 1, 'indexeddb', 'node', null)).toBe('indexeddb created');
   await call('close', 1);
   expect(await call('hold', 2, 'any', 'node', null)).toBe('indexeddb found');
 });
 
-test('an IndexedDB disk that an older Quorate wrote is none, as in OPFS', async ({ call, page }) => {
+test('treats an IndexedDB disk in an older format as absent', async ({ call, page }) => {
   await page.evaluate(
     () =>
       new Promise<void>((resolve, reject) => {
         const opening = indexedDB.open('quorate-disk-node', 1);
         opening.onerror = () => reject(opening.error);
         opening.onupgradeneeded = () => {
-          // An area whose name has one letter, in the codec of its own that disks had.
+          // A storage area with a one-letter name, encoded in the old disk format.
           opening.result.createObjectStore('groups').put(Uint8Array.of(1, 0, 0, 0, 97, 0, 0, 0, 0), 1);
           opening.result
             .createObjectStore('holder')
@@ -115,14 +115,14 @@ test('an IndexedDB disk that an older Quorate wrote is none, as in OPFS', async 
   expect(await call('hold', 1, 'indexeddb', 'node', null)).toBe('indexeddb created');
 });
 
-test('a disk that must exist and is gone is lost, and nothing is made in its place', async ({ call }) => {
+test('reports a required disk as lost when it is missing, and does not create a new one', async ({ call }) => {
   for (const kind of ['opfs', 'indexeddb'] as const) {
     expect(await call('hold', 1, kind, 'node', null, true)).toBe('lost');
     expect(await call('hasDisk', 'node')).toBe(false);
   }
 });
 
-test('a removed disk is gone; an open one is not removed from under its holder in OPFS', async ({ call }) => {
+test('removes an OPFS disk only after its holder has closed it', async ({ call }) => {
   await call('hold', 1, 'opfs', 'node', null);
   expect(await call('removeDisk', 'node')).toBe('held');
   expect(await call('set', 1, 'k')).toBe('ok');
@@ -132,13 +132,13 @@ test('a removed disk is gone; an open one is not removed from under its holder i
   expect(await call('removeDisk', 'node')).toBe('ok');
 });
 
-test('an IndexedDB disk that is removed while it is open fails its next write as lost', async ({ call }) => {
+test('the next write to an IndexedDB disk that was removed while open fails as lost', async ({ call }) => {
   await call('hold', 1, 'indexeddb', 'node', null);
   expect(await call('removeDisk', 'node')).toBe('ok');
   expect(await call('set', 1, 'k')).toBe('lost');
 });
 
-test('an OPFS disk that another worker has open is held, until that one is killed', async ({ call }) => {
+test('an OPFS disk stays locked until the worker that opened it is killed', async ({ call }) => {
   expect(await call('hold', 1, 'opfs', 'node', null)).toBe('opfs created');
   expect(await call('hold', 2, 'opfs', 'node', null)).toBe('held');
   const waiting = call('hold', 3, 'opfs', 'node', null);
@@ -146,7 +146,7 @@ test('an OPFS disk that another worker has open is held, until that one is kille
   expect(await waiting).toBe('opfs found');
 });
 
-test('an IndexedDB disk takes no more writes of a holder that was succeeded', async ({ call }) => {
+test('an IndexedDB disk rejects writes from a holder that a newer generation has replaced', async ({ call }) => {
   expect(await call('hold', 1, 'indexeddb', 'node', 4)).toBe('indexeddb created');
   expect(await call('set', 1, 'before')).toBe('ok');
   expect(await call('hold', 2, 'indexeddb', 'node', 5)).toBe('indexeddb found');
@@ -157,7 +157,7 @@ test('an IndexedDB disk takes no more writes of a holder that was succeeded', as
   expect(await call('keys', 2)).toEqual(['before', 'after']);
 });
 
-test('a worker of the same generation that was believed dead cannot write beside its successor', async ({
+test('an IndexedDB disk rejects writes from a replaced worker of the same generation', async ({
   call,
 }) => {
   await call('hold', 1, 'indexeddb', 'node', 4);

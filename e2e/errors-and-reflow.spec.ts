@@ -37,7 +37,7 @@ function overflowPx(page: Page): Promise<number> {
 test.describe('at a width of 320 px', () => {
   test.use({ viewport: { width: 320, height: 568 } });
 
-  test('the first page and the exercises do not scroll sideways', async ({ page }) => {
+  test('the home page and the challenges do not scroll sideways', async ({ page }) => {
     await open(page, 'page=front');
     expect(await overflowPx(page)).toBe(0);
     await page.goto(`${offlineFile}?exercise=nobodyWins`);

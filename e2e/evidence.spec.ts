@@ -8,7 +8,10 @@ import { entered, host, nth, openRoom, startRaft, type Tab, without } from './su
 
 const hex = (text: string): Buffer => Buffer.from(text, 'hex');
 
-/** As docs/evidence.md says: whether one key, and the one of this sender, has signed two different statements. */
+/**
+ * Verifies evidence as described in docs/evidence.md: the sender's key must have signed two different
+ * statements.
+ */
 function isProven({ sender, publicKey, statements }: SignedEvidence): boolean {
   const id = createHash('sha256').update(hex(publicKey)).digest().subarray(0, 16);
   const der = Buffer.concat([hex('302a300506032b6570032100'), hex(publicKey)]);
@@ -25,24 +28,27 @@ function base32(bytes: Buffer): string {
   return (bits.match(/.{1,5}/g) ?? []).map(letter).join('');
 }
 
-/** The host has this tab lie, as its owner could. */
+/** Makes a node equivocate, through the host's API. */
 async function equivocates(tabs: readonly Tab[], liar: string): Promise<void> {
   const lie = JSON.stringify([{ kind: 'byzantine', node: liar, strategy: 'equivocating' }]);
   expect(await host(tabs).codeOf(`quorate.faults.set(${lie})`)).toBe('ok');
 }
 
-/** What a tab holds against a node, once it holds something. */
+/** Waits until the tab has evidence against the given node, and returns it. */
 async function evidenceAt(tab: Tab, against: string): Promise<Evidence> {
   const handle = await tab.page.waitForFunction(
     (sender) => window.quorate.evidence().find((each) => each.sender === sender),
     against,
   );
   const found = await handle.jsonValue();
-  if (found === undefined) throw new Error('it was waited for');
+  if (found === undefined) throw new Error('The evidence disappeared after the wait.');
   return found;
 }
 
-/** Asks for so much, whatever comes of it: a liar's cluster need not answer. */
+/**
+ * Submits `count` writes and ignores their results, because a cluster with a Byzantine node may never
+ * respond.
+ */
 async function ask(tab: Tab, count: number): Promise<void> {
   await tab.page.evaluate((n) => {
     for (let i = 0; i < n; i++)
@@ -56,7 +62,7 @@ test.beforeEach(async ({ browser }) => {
 });
 test.afterEach(() => context.close());
 
-test('under PBFT a primary that equivocates is proved to lie, at every tab, to anybody @full', async ({
+test('PBFT: every tab obtains verifiable signed evidence against an equivocating primary @full', async ({
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
@@ -64,7 +70,7 @@ test('under PBFT a primary that equivocates is proved to lie, at every tab, to a
   const [ada = '', liar = '', ...rest] = ids;
   await host(tabs).page.evaluate((given) => window.quorate.start(given), {
     protocol: 'pbft',
-    // The first is the primary of view 0.
+    // The first voter is the primary of view 0.
     voters: [liar, ada, ...rest],
     options: { viewTimeoutMs: 4_000, statusMs: 300 },
   });
@@ -76,7 +82,7 @@ test('under PBFT a primary that equivocates is proved to lie, at every tab, to a
   for (const tab of without(tabs, nth(tabs, 1))) await ask(tab, 3);
   for (const tab of tabs) {
     const found = await evidenceAt(tab, liar);
-    if (found.kind !== 'signed') throw new Error(`a ${found.kind} word proves nothing`);
+    if (found.kind !== 'signed') throw new Error(`Expected signed evidence, but got ${found.kind} evidence.`);
     expect(isProven(found)).toBe(true);
     const [first, second] = found.statements;
     const { digest, ...place } = first.says.body as { readonly digest: string };
@@ -86,7 +92,7 @@ test('under PBFT a primary that equivocates is proved to lie, at every tab, to a
     expect(new Set(others)).toEqual(new Set([liar]));
   }
 
-  // A class is to find out first who it is.
+  // The culprit's name is hidden at first, so that the class can guess.
   const { page } = host(tabs);
   await openPanel(page, 'Safety');
   const panel = page.getByRole('region', { name: 'Evidence' });
@@ -103,14 +109,14 @@ test('under PBFT a primary that equivocates is proved to lie, at every tab, to a
   await expect(dialog).toBeHidden();
   await expect(panel.getByRole('button', { name: 'Show who' })).toBeFocused();
 
-  // Who comes back has lost what it held, and gets it from the others.
+  // A reloaded tab loses its evidence and receives it again from the others.
   const last = nth(tabs, 3);
   await last.page.reload();
   await entered(last.page);
   expect((await evidenceAt(last, liar)).kind).toBe('signed');
 });
 
-test('under Raft two followers tell what one leader told them, and nobody can prove it @full', async ({
+test("Raft: an equivocating leader is detected from two followers' unsigned claims, which prove nothing @full", async ({
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
@@ -120,7 +126,7 @@ test('under Raft two followers tell what one leader told them, and nobody can pr
   await ask(nth(without(tabs, leader), 0), 6);
   for (const tab of tabs) {
     const found = await evidenceAt(tab, liar);
-    if (found.kind !== 'unsigned') throw new Error('nothing is signed here');
+    if (found.kind !== 'unsigned') throw new Error('Expected unsigned claims, because Raft does not sign messages.');
     const [first, second] = found.hearings;
     expect(first.by).not.toBe(second.by);
     expect(first.what).not.toBe(second.what);

@@ -2,12 +2,15 @@ import { expect } from '@playwright/test';
 import { test } from './support/live.js';
 import { entered, openTab } from './support/tabs.js';
 
-/** What a phone may load until it stands in the room: scripts, styles and fonts, as they are sent. docs/benchmarks.md has the figures. */
+/**
+ * Maximum transfer size of the scripts, styles and fonts that a phone loads to join a room. See
+ * docs/benchmarks.md for measurements.
+ */
 const firstLoadBytesMax = 200_000;
-/** What comes later, and may fail to. */
+/** Matches the lazily loaded chunks. Joining must work even if they fail to load. */
 const laterParts = /\/assets\/(?:registry|browser-relay|run-screens|fonts|korean|qr-drawing)-/;
 
-test('a phone joins with little, and without what is only shown later', async ({ context, server }) => {
+test('a phone joins a room within the size budget and without the lazily loaded chunks', async ({ context, server }) => {
   const host = await openTab(context, `${server.url}/?host=1&name=Ada`);
   const page = await context.newPage();
   await page.route(laterParts, (route) => route.abort());
@@ -18,7 +21,7 @@ test('a phone joins with little, and without what is only shown later', async ({
   });
   await page.goto(`${server.url}/?room=${await host.code()}&name=Jun`);
   await entered(page);
-  // The lab's worker is among them.
+  // The measured assets include the node worker.
   expect([...sizes.keys()].filter((url) => url.includes('/assets/lab-'))).toHaveLength(1);
   const bytes = [...sizes.values()].reduce((sum, size) => sum + size);
   console.log(`first load: ${bytes} bytes`);

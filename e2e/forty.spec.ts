@@ -9,23 +9,27 @@ import { nth } from './support/tabs.js';
 const tabCount = 40;
 const voterCount = 5;
 const closedCount = 10;
-/** Opened together, and speaking at once: each page that starts, or meets five voters, fills a core for a second. */
+/**
+ * Number of tabs that open or broadcast concurrently. A page that starts, or connects to five voters,
+ * occupies a core for a second.
+ */
 const batch = 4;
 /**
- * So patient that an election is not the machine's doing, with twenty tabs a core. At real time: in slow motion every message is shown
- * at each of forty tabs, which alone would fill the cores.
+ * Timeouts long enough that CPU load does not cause elections with twenty tabs per core. The test runs at
+ * real-time speed, because slow motion animates every message in all forty tabs, which alone would saturate
+ * the cores.
  */
 const veryPatient = {
   electionTimeoutMinMs: 6_000,
   electionTimeoutMaxMs: 12_000,
   heartbeatMs: 1_500,
 } as const;
-/** A watcher has the overlay's links alone. */
+/** Maximum number of links of a non-voter, which has only its overlay links. */
 const overlayLinksMax = 8;
-/** For what takes seconds here and would take forty tabs on forty machines much less. */
+/** Polling options for steps that are slow because all forty tabs share one machine. */
 const patience = { timeout: 180_000, intervals: [250, 500, 1_000] };
 
-/** All but an empty one in front are in the background, as forty tabs of one browser are. */
+/** Opens forty tabs in one room and moves them all to the background, behind an empty tab. */
 async function openForty(browser: Browser, origin: string): Promise<Page[]> {
   const open = (query: string) => openInRoom(browser, `${origin}/?${query}`, keepConnections);
   const pages = [await open('host=1&name=tab0')];
@@ -41,7 +45,7 @@ async function openForty(browser: Browser, origin: string): Promise<Page[]> {
   return pages;
 }
 
-/** Waits until `look` says so at each of these pages. */
+/** Waits until `predicate` is true for each of the pages. */
 async function all(pages: readonly Page[], look: (page: Page) => Promise<boolean>): Promise<void> {
   for (const page of pages) await expect.poll(() => look(page), patience).toBe(true);
 }
@@ -50,7 +54,7 @@ const idOf = (page: Page) => page.evaluate(() => window.quorate.nodeId());
 const leaderFor = (page: Page) => page.evaluate(() => window.quorate.status().leader ?? '');
 const hereFor = (page: Page) =>
   page.evaluate(() => window.quorate.room().tabs.filter(({ presence }) => presence === 'here').length);
-/** Those to which this page has an open link. */
+/** Returns the IDs of the tabs that this page has an open link to. */
 const linkedTo = (page: Page) =>
   page.evaluate(() =>
     window.quorate
@@ -59,7 +63,7 @@ const linkedTo = (page: Page) =>
       .map(({ id }) => id),
   );
 
-/** How many of these tabs a message of the first comes to over links alone, as each says whom it is linked to. */
+/** Counts the tabs that can be reached from the first one over the links that the tabs report. */
 async function reachedFromFirst(pages: readonly Page[]): Promise<number> {
   const links = new Map<string, readonly string[]>();
   for (const page of pages) links.set(await idOf(page), await linkedTo(page));
@@ -69,8 +73,8 @@ async function reachedFromFirst(pages: readonly Page[]): Promise<number> {
 }
 
 /**
- * Each tab tells all others whom it is linked to, by the room's own gossip: waits until each knows the newest word of each, so that
- * a message of any has come to all.
+ * Waits until every tab knows the current links of every other tab. Tabs gossip their links, so this shows
+ * that a room broadcast from any tab reaches all of them.
  */
 async function allHearAll(pages: readonly Page[]): Promise<void> {
   const told = (page: Page) =>
@@ -86,11 +90,17 @@ async function allHearAll(pages: readonly Page[]): Promise<void> {
   await expect.poll(notHeard, patience).toBe(0);
 }
 
-/** Four of them, a voter among them: each takes some ten seconds to meet the voters, so that all forty would take minutes. */
+/**
+ * Picks four of the pages, including one voter. Each takes about ten seconds to connect to the voters, so
+ * using all forty would take minutes.
+ */
 const someOf = (pages: readonly Page[]): Page[] =>
   [0, 1, 2, 3].map((quarter) => nth(pages, 1 + Math.floor((quarter * (pages.length - 1)) / 4)));
 
-/** Each of `from` says a word through the log, and each of `to`, whom nobody looks at, learns that the log has come so far. */
+/**
+ * Broadcasts one message through the log from each page in `from`, then waits until each page in `to` has a
+ * commit index that covers them.
+ */
 async function sayAll(from: readonly Page[], about: string, to: readonly Page[]): Promise<void> {
   const words = from.map((_, i) => `${about} ${i}.`);
   let last = 0;
@@ -106,14 +116,14 @@ async function sayAll(from: readonly Page[], about: string, to: readonly Page[])
     last = Math.max(last, index);
     return index > 0;
   };
-  // Before the first leader is known, or while one is elected, nobody takes it: it is said again, under the same word.
+  // A broadcast fails while there is no leader, so retry it with the same text.
   const say = (page: Page, i: number) => expect.poll(() => isTaken(page, nth(words, i)), patience).toBe(true);
   for (let i = 0; i < from.length; i += batch)
     await Promise.all(from.slice(i, i + batch).map((page, k) => say(page, i + k)));
   await all(to, (page) => page.evaluate((index) => window.quorate.status().commitIndex >= index, last));
 }
 
-/** Seconds from one step of a test to the next, for docs/testing.md. */
+/** Prints the number of seconds between the steps of a test. */
 class Figures {
   #sinceMs = performance.now();
 
@@ -124,7 +134,7 @@ class Figures {
   }
 }
 
-test('@full forty tabs: five vote, the server is killed, ten close at once, a link is lost, and all hear all', async ({
+test('@full forty tabs with five voters stay connected when the server is killed, ten tabs close and a link is lost', async ({
   launchOptions,
 }) => {
   test.setTimeout(20 * 60_000);
@@ -135,7 +145,7 @@ test('@full forty tabs: five vote, the server is killed, ten close at once, a li
     const pages = await openForty(browser, server.url);
     figures.add('opened');
     await all(pages, async (page) => (await hereFor(page)) === tabCount);
-    figures.add('then until each sees all');
+    figures.add('every tab sees all tabs');
 
     const voters = pages.slice(0, voterCount);
     const watchers = pages.slice(voterCount);
@@ -145,20 +155,20 @@ test('@full forty tabs: five vote, the server is killed, ten close at once, a li
       JSON.stringify({ protocol: 'raft', voters: voting, options: veryPatient }),
     );
     await all(pages, async (page) => voting.includes(await leaderFor(page)));
-    figures.add('start of Raft until all see a leader');
+    figures.add('every tab sees a Raft leader');
     await all(watchers, async (page) => (await linkedTo(page)).length <= overlayLinksMax);
-    figures.add('until links are few');
+    figures.add('surplus links are closed');
     expect(await reachedFromFirst(pages)).toBe(tabCount);
     await sayAll(someOf(pages), 'with the server', pages);
-    figures.add('words of four at all');
+    figures.add('four broadcasts reach all tabs');
 
     await server.stop();
     await all(pages, (page) => page.evaluate(() => window.quorate.room().server === 'offline'));
-    figures.add('until all are without the server');
+    figures.add('every tab sees the server offline');
     await allHearAll(pages);
-    figures.add('until each has heard each, without the server');
+    figures.add('gossip converges without the server');
     await sayAll(watchers.slice(0, 1), 'without the server', pages);
-    figures.add('a word of a watcher at all');
+    figures.add('a non-voter’s broadcast reaches all tabs');
 
     const leader = await leaderFor(nth(pages, 0));
     const follower = nth(
@@ -170,15 +180,15 @@ test('@full forty tabs: five vote, the server is killed, ten close at once, a li
     const left = pages.filter((page) => !closed.includes(page));
     figures.add('ten closed');
     await sayAll(someOf(left), 'after ten have gone', left);
-    figures.add('words of four of the thirty at all thirty');
+    figures.add('four broadcasts reach the thirty remaining tabs');
     await all(left, async (page) => (await hereFor(page)) === left.length);
-    figures.add('until all know who is left');
+    figures.add('every tab knows which tabs remain');
     expect(await reachedFromFirst(left)).toBe(left.length);
     await allHearAll(left);
-    figures.add('until each has heard each of the thirty');
+    figures.add('gossip converges among the thirty tabs');
 
     const [one, other] = voters.filter((page) => page !== follower);
-    if (one === undefined || other === undefined) throw new Error('two voters are left');
+    if (one === undefined || other === undefined) throw new Error('Expected two remaining voters.');
     const [ofOne, ofOther] = [await idOf(one), await idOf(other)];
     const before = new Set(await fingerprints(one, 'own'));
     await cutBetween(one, other);
@@ -187,9 +197,9 @@ test('@full forty tabs: five vote, the server is killed, ten close at once, a li
       (await linkedTo(other)).includes(ofOne) &&
       (await fingerprints(one, 'own')).some((own) => !before.has(own));
     await expect.poll(isAgain, patience).toBe(true);
-    figures.add('until a lost link is there again');
+    figures.add('the lost link is restored');
     await sayAll(someOf(left), 'over the link that is new', left);
-    figures.add('words of four at all');
+    figures.add('four broadcasts reach all tabs');
   } finally {
     await browser.close();
     await server.stop();

@@ -25,7 +25,7 @@ test.afterAll(() => context.close());
 
 type Use = (count: number) => Promise<void>;
 
-/** One of the honest tabs after the other. */
+/** Picks the correct tabs in round-robin order. */
 const turn = (count: number): Tab => nth(honest, count % honest.length);
 
 const writeAndRead: Use = async (count) => {
@@ -63,8 +63,8 @@ const optionsByProtocol: Record<ProtocolName, object> = {
 for (const protocol of runnableProtocols()) {
   const use = useByKind[findFacts(protocol)?.kind ?? 'log'];
   const options = optionsByProtocol[protocol];
-  test(`${protocol}: a tab that writes garbage for a minute stops nobody @full`, async () => {
-    // Only PBFT bears a voter that lies; elsewhere she takes part without a vote.
+  test(`${protocol}: the cluster keeps working while one tab sends garbage for a minute @full`, async () => {
+    // Only PBFT tolerates a Byzantine voter. With the other protocols, Eve is a non-voter.
     const tabs = protocol === 'pbft' ? [...honest, eve.tab] : honest;
     const voters = await Promise.all(tabs.map((tab) => tab.id()));
     await host(honest).page.evaluate(
@@ -73,7 +73,7 @@ for (const protocol of runnableProtocols()) {
     );
     for (const { page } of honest) await page.waitForFunction(() => window.quorate.status().running);
     await use(0);
-    // What she asks as everybody does is what her garbage is made of.
+    // Eve's garbage is derived from her valid messages, so she sends a valid request first.
     if (use === writeAndRead) await eve.tab.submit({ op: 'put', path: '/eve', value: 1 });
     const written = await flood(eve, honest, protocol, { ms: minuteMs, uses: 10 }, use);
     expect(written).toBeGreaterThan(1_000);

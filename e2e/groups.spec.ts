@@ -17,7 +17,7 @@ const names = ['ada', 'jun', 'minji', 'tiger', 'sora', 'otter'];
 
 type Groups = { readonly tabs: readonly Tab[]; readonly one: readonly Tab[]; readonly two: readonly Tab[] };
 
-/** A room of six in two groups of three, the host's tab in the first. */
+/** Opens a room with six tabs and splits it into two groups of three. The host is in the first group. */
 async function openGroups(context: BrowserContext, origin: string): Promise<Groups> {
   const tabs = await openRoom(context, origin, names);
   await planByHand(host(tabs));
@@ -31,7 +31,7 @@ async function openGroups(context: BrowserContext, origin: string): Promise<Grou
   return { tabs, one: one ?? [], two: two ?? [] };
 }
 
-/** In the lobby: who would be in which group is shown before it is done, and can be changed. */
+/** Checks that the lobby previews the group assignment and lets the host change it. */
 async function planByHand({ page }: Tab): Promise<void> {
   const lines = page.getByRole('region', { name: 'Groups' }).getByRole('listitem');
   await page.getByRole('button', { name: 'Groups of 3' }).click();
@@ -45,7 +45,7 @@ async function planByHand({ page }: Tab): Promise<void> {
   await expect(start).toHaveAttribute('aria-disabled', 'false');
 }
 
-/** All groups at once, and one of them looked into. */
+/** Checks the overview of all groups, then opens the second group's cluster view. */
 async function lookAround({ page }: Tab, stranger: string): Promise<void> {
   await page.getByRole('button', { name: 'Stage', exact: true }).click();
   await expect(page.getByRole('button', { name: /^Group 1 yours/ })).toHaveAttribute('aria-current', 'true');
@@ -64,7 +64,7 @@ async function lookAround({ page }: Tab, stranger: string): Promise<void> {
   await expect(cluster.locator('.disc', { hasText: 'ada' })).toHaveCount(0);
 }
 
-/** The tabs whose own group runs `run`. */
+/** Returns the tabs that belong to the group running `run`. */
 async function membersOf(tabs: readonly Tab[], run: string): Promise<Tab[]> {
   const own = await Promise.all(
     tabs.map(async ({ page }) => {
@@ -78,13 +78,13 @@ async function membersOf(tabs: readonly Tab[], run: string): Promise<Tab[]> {
 const groupsAt = (tab: Tab): Promise<readonly GroupInfo[]> =>
   tab.page.evaluate(() => window.quorate.groups.list());
 
-/** What is found under a path, through `tab`. */
+/** Reads the value at `path` through `tab`. */
 async function read(tab: Tab, path: string): Promise<unknown> {
   const result = await tab.submit({ op: 'get', path });
   return result.ok && result.op === 'get' ? result.value : result;
 }
 
-test('two groups side by side: each has its leader and its values, and what befalls one leaves the other going on @full', async ({
+test('two groups have separate leaders and stores, and faults in one do not affect the other @full', async ({
   context,
   server,
 }) => {
@@ -94,7 +94,7 @@ test('two groups side by side: each has its leader and its values, and what befa
   const [runOne, runTwo] = [(await leaderOne.status()).run ?? '', (await leaderTwo.status()).run ?? ''];
   expect((await leaderTwo.status()).group).toBe('Group 2');
 
-  // The same path holds each group's own value.
+  // Each group stores its own value at the same path.
   await Promise.all([
     nth(one, 1).submit({ op: 'put', path: '/mine', value: 'one' }),
     nth(two, 1).submit({ op: 'put', path: '/mine', value: 'two' }),
@@ -105,7 +105,7 @@ test('two groups side by side: each has its leader and its values, and what befa
   const { name: stranger } = (await first.seen(await leaderTwo.id())) ?? { name: '' };
   await lookAround(first, stranger);
 
-  // Group 1 is cut to pieces and paused; group 2 goes on at its pace.
+  // Partition and pause group 1. Group 2 keeps running.
   await first.page.evaluate(async (run) => {
     await window.quorate.faults.set([{ kind: 'cut', from: '*', to: '*' }], run);
     await window.quorate.pause(run);
@@ -122,7 +122,7 @@ test('two groups side by side: each has its leader and its values, and what befa
   await first.page.evaluate((run) => window.quorate.calm(run), runOne);
   expect(await read(nth(one, 1), '/mine')).toBe('one');
 
-  // A tab of group 2 closes, and comes back into it.
+  // A tab of group 2 closes and rejoins the same group.
   const follower = nth(without(two, leaderTwo), 0);
   const address = follower.page.url();
   const id = await follower.id();
@@ -134,13 +134,13 @@ test('two groups side by side: each has its leader and its values, and what befa
   const twoAgain = [...without(two, follower), back];
   await agreed(twoAgain);
 
-  // Whoever is in one group can look at the other, and steer it where it may.
+  // A member of one group can view the other group, and control it if permitted.
   const seen = await groupsAt(first);
   expect(seen.map(({ name, own }) => [name, own])).toEqual([
     ['Group 1', true],
     ['Group 2', false],
   ]);
-  expect(await first.status()).toMatchObject({ run: runTwo, takesPart: false, role: null });
+  expect(await first.status()).toMatchObject({ run: runTwo, isMember: false, role: null });
   const heir = await nth(without(twoAgain, await leaderOf(twoAgain)), 0).id();
   await first.page.evaluate((to) => window.quorate.transferLeadership(to), heir);
   await first.page.waitForFunction((to) => window.quorate.status().leader === to, heir);
@@ -148,7 +148,7 @@ test('two groups side by side: each has its leader and its values, and what befa
     'in-another-group',
   );
 
-  // Somebody goes from the one into the other, while both run.
+  // Move a node from group 2 to group 1 while both are running.
   const mover = nth(without(twoAgain, await leaderOf(twoAgain)), 0);
   const idsOf = (members: readonly Tab[]): Promise<string[]> => Promise.all(members.map((tab) => tab.id()));
   const twoLeft = await idsOf(without(twoAgain, mover));
@@ -161,7 +161,7 @@ test('two groups side by side: each has its leader and its values, and what befa
   ] as const);
   expect(await read(mover, '/mine')).toBe('one');
 
-  // The end of group 2 is none of group 1's.
+  // Stopping group 2 does not affect group 1.
   await first.page.evaluate(() => window.quorate.stop());
   const left = nth(without(twoAgain, mover), 0);
   await left.page.waitForFunction(() => window.quorate.groups.list().length === 1);

@@ -4,7 +4,7 @@ import { soloClass } from './support/solo.js';
 
 const open = soloClass();
 
-/** Whatever somebody writes in the cases. */
+/** All user-supplied texts that occur in the demo cases. */
 const written = [
   'kimbap',
   'tea',
@@ -19,10 +19,10 @@ const written = [
   'spaghetti with tomatoes and onion',
 ];
 
-/** What the app itself says to whoever types: no word of anybody’s. */
+/** Matches the app's own input hint, which contains one of those texts but is not user content. */
 const help = /say hello(?=: to all|$)/;
 
-/** Hides all of them, and waits until this page has heard. */
+/** Hides all user-supplied texts and waits until this page has received the change. */
 async function hideAll(page: Page): Promise<void> {
   await page.evaluate(async (words) => {
     const { lesson } = window.solo;
@@ -31,14 +31,14 @@ async function hideAll(page: Page): Promise<void> {
   await page.waitForFunction((count) => window.solo.room.value?.hiddenWords.length === count, written.length);
 }
 
-/** Two frames: what was pressed is drawn. */
+/** Waits for two animation frames, so that the last input has been rendered. */
 function drawn(page: Page): Promise<unknown> {
   return page.evaluate(
     () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(null)))),
   );
 }
 
-/** Gathers each element that shows one of these words from now on, if only for a moment, in its text or in an attribute. */
+/** Starts collecting every element that shows one of `words` in its text or an attribute, however briefly. */
 function watchFor(page: Page, words: readonly string[]): Promise<JSHandle<Set<string>>> {
   return page.evaluateHandle(
     ({ all, own }) => {
@@ -47,7 +47,7 @@ function watchFor(page: Page, words: readonly string[]): Promise<JSHandle<Set<st
       const look = (): void => {
         for (const element of document.body.querySelectorAll('*')) {
           const texts = [...element.childNodes].filter((node) => node instanceof Text);
-          // An example of what to write is the app’s own, too.
+          // Placeholders are the app's own text too.
           const attributes = [...element.attributes].filter(({ name }) => name !== 'placeholder');
           const said = [...texts, ...attributes].map(({ nodeValue }) => nodeValue?.replace(own, '') ?? '');
           if (said.some((each) => word.test(each))) found.add(element.outerHTML.slice(0, 300));
@@ -62,7 +62,7 @@ function watchFor(page: Page, words: readonly string[]): Promise<JSHandle<Set<st
   );
 }
 
-/** Shows all that a person can look at, one after another: each screen and panel, the past, the wall, the question. */
+/** Visits every screen and panel, the past of the timeline, the projector view and the poll. */
 async function lookAround(page: Page): Promise<void> {
   for (const key of ['1', '3', '2', 'b', 'b', 'w', 'w', 'n', 'ArrowRight', 'Escape']) {
     await page.keyboard.press(key);
@@ -81,7 +81,7 @@ async function lookAround(page: Page): Promise<void> {
   await drawn(page);
 }
 
-/** Where a hidden word still stands in a case, on the screens of these seats. */
+/** Returns the elements that still show a hidden word in the given case, for each of the given roles. */
 async function leaksIn(page: Page, name: string, seats: readonly Seat[]): Promise<readonly string[]> {
   const leaks: string[] = [];
   for (const seat of seats) {
@@ -96,7 +96,7 @@ async function leaksIn(page: Page, name: string, seats: readonly Seat[]): Promis
   return leaks;
 }
 
-test('the host hides a word by a press, by a key or a finger, and shows it again', async ({ page }) => {
+test('the host can hide a word and show it again, with the pointer or the keyboard', async ({ page }) => {
   await openCase(open, page, 'two-lead', 'host');
   const history = page.getByRole('region', { name: 'History' });
   const word = history.getByRole('button', { name: 'bulgogi' });
@@ -107,7 +107,7 @@ test('the host hides a word by a press, by a key or a finger, and shows it again
   await expect(covered).toHaveAttribute('title', /Show it again/);
   await covered.press('Enter');
   await expect(word).toBeVisible();
-  // Off the screen it would be out of reach.
+  // A hidden word that is no longer on screen must still be restorable.
   await word.click();
   await page.keyboard.press('1');
   await page.getByRole('button', { name: 'Words to say…' }).click();
@@ -117,7 +117,7 @@ test('the host hides a word by a press, by a key or a finger, and shows it again
   await expect(word).toBeVisible();
 });
 
-test('only what somebody wrote can be hidden: neither what the app says nor the answer to a question', async ({
+test("only user-supplied text can be hidden, not the app's own text or a poll's answer", async ({
   page,
 }) => {
   await openCase(open, page, 'question', 'host');
@@ -133,11 +133,11 @@ test('only what somebody wrote can be hidden: neither what the app says nor the 
   await expect(heading.getByRole('button')).toHaveCount(0);
 });
 
-test('what is hidden where two lead stands on no screen of the host', async ({ page }) => {
+test("hidden words appear on none of the host's screens in the case with two leaders", async ({ page }) => {
   expect(await leaksIn(page, 'two-lead', ['host'])).toEqual([]);
 });
 
-test('what is hidden stands on no screen of any case @full', async ({ page }) => {
+test('hidden words appear on no screen in any demo case @full', async ({ page }) => {
   test.setTimeout(0);
   await open(page, 'page=front');
   const leaks: string[] = [];

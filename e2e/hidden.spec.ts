@@ -3,16 +3,19 @@ import type { Page } from 'puppeteer-core';
 import { hide, launchWithBackground, openInRoom } from './support/background.js';
 import { test } from './support/live.js';
 
-/** Five seconds of a hidden tab, in which its page gets five timers. Lab ms. */
+/**
+ * How long the hidden tabs are observed, in milliseconds of cluster time. A hidden page gets only five timer
+ * callbacks in that time.
+ */
 const watchedMs = 5_000;
 
 const statusOf = (page: Page) => page.evaluate(() => window.quorate.status());
 
-/** The time of a node's lab clock, as its server was told it last. */
+/** Returns the cluster time of the last event that the node's server received. */
 const labMs = (page: Page) =>
   page.evaluate(async () => (await window.quorate.inputs()).events.at(-1)?.now ?? 0);
 
-test('a hidden leader stays the leader, and hidden followers commit @full', async ({
+test('a leader in a hidden tab stays leader, and hidden followers commit @full', async ({
   launchOptions,
   server,
 }) => {
@@ -33,7 +36,8 @@ test('a hidden leader stays the leader, and hidden followers commit @full', asyn
     await first.evaluate(() =>
       window.quorate.start({
         protocol: 'raft',
-        // Below a hidden page's timer of a second: a host on it would lose its followers.
+        // These are shorter than a hidden page's one-second timer throttling, so a runtime that used the
+        // page's timers would lose its followers.
         options: { electionTimeoutMinMs: 400, electionTimeoutMaxMs: 800, heartbeatMs: 100 },
       }),
     );

@@ -21,10 +21,10 @@ import {
 
 const names = ['ada', 'jun', 'minji', 'tomas', 'lea'];
 const paths = ['/h/a', '/h/b', '/h/c'];
-/** Commands answered between one round of kills and the next. */
+/** Number of commands that must be acknowledged between two rounds of kills. */
 const answeredBetween = 40;
 
-/** A tab with a client that submits one command after the other, until its tab is killed or all is over. */
+/** A client that submits commands one at a time in a tab, until the tab is killed or the test ends. */
 class Seat {
   readonly #context: BrowserContext;
   readonly #recorder: Recorder;
@@ -43,7 +43,10 @@ class Seat {
     this.tab = tab;
   }
 
-  /** A client of one life: who does not know an outcome is another process from then on. */
+  /**
+   * Starts the client under a new process name, because a process with an operation of unknown outcome must
+   * not appear in the history again.
+   */
   start(): void {
     this.#life += 1;
     const [life, tab] = [`${this.#name} ${this.#life}`, this.tab];
@@ -60,7 +63,10 @@ class Seat {
     }
   }
 
-  /** Every value written is another, so that each read tells which write it saw. */
+  /**
+   * Samples a random command. Every written value is unique, so each read identifies the write that it
+   * observed.
+   */
   #draw(value: string, seen: Json): PlainCommand {
     const path = pick(this.#random, paths);
     const kind = nextInt(this.#random, 0, 9);
@@ -70,13 +76,16 @@ class Seat {
     return { op: 'delete', path };
   }
 
-  /** Ends the tab as its user does, or its process as a lack of memory does. Its client ends with it. */
+  /**
+   * Closes the tab as a user would, or crashes its process as an out-of-memory kill would. The client stops
+   * with it.
+   */
   async kill(how: 'close' | 'crash'): Promise<void> {
     const { page } = this.tab;
     if (how === 'crash') {
       const crashed = page.waitForEvent('crash');
       const session = await this.#context.newCDPSession(page);
-      // The answer never comes: the page is gone.
+      // This request never completes, because the page is gone.
       const answered = session.send('Page.crash').then(
         () => 'answered',
         () => 'gone',
@@ -99,7 +108,7 @@ class Seat {
   }
 }
 
-/** Runs clients in five tabs, kills one or two tabs a round, and has the history checked. */
+/** Runs clients in five tabs while killing one or two tabs per round, and returns the recorded history. */
 async function storm(context: BrowserContext, url: string, seed: number, rounds: number): Promise<Recorder> {
   const random = seedRandom(seed, 'kills');
   const recorder = new Recorder();
@@ -142,10 +151,10 @@ async function expectLinearizable({ lines }: Recorder, file: string): Promise<vo
   const verdict = checkLinearizability(lines);
   if (verdict.verdict !== 'linearizable')
     await writeFile(file, lines.map((line) => JSON.stringify(line)).join('\n'));
-  expect(verdict, `the history is in ${file}`).toEqual({ verdict: 'linearizable' });
+  expect(verdict, `The history was saved to ${file}.`).toEqual({ verdict: 'linearizable' });
 }
 
-test('under 15 rounds of random kills of tabs, the history is linearizable @full', async ({
+test('the history is linearizable after 15 rounds of random tab kills @full', async ({
   context,
   server,
 }, info) => {

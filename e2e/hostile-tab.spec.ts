@@ -8,7 +8,7 @@ import { host, meshed, openRoom, startRaft, type Tab } from './support/tabs.js';
 
 const tooMuch = Number.MAX_SAFE_INTEGER;
 
-/** A room of two honest tabs and one whose links a test writes to. */
+/** Opens a room with two correct tabs and one hostile tab, whose links the test writes to directly. */
 async function openWithHostile(context: BrowserContext, origin: string) {
   const honest = await openRoom(context, origin, ['ada', 'jun']);
   const code = await host(honest).code();
@@ -18,7 +18,7 @@ async function openWithHostile(context: BrowserContext, origin: string) {
   return { honest: host(honest), tabs, eve };
 }
 
-/** Waits until the sender's console has said that this was dropped, and why. */
+/** Waits until the sender's console logs that a message on `plane` was dropped with the error `code`. */
 async function learns(eve: HostileTab, plane: string, code: string): Promise<void> {
   await expect.poll(() => eve.said.filter((line) => line.includes(`(${plane}, ${code})`))).not.toEqual([]);
 }
@@ -34,7 +34,7 @@ const message: Frame = {
   body: null,
 };
 
-test('the sender of a bad lab frame learns what was wrong, and of a wrong version on its screen', async ({
+test('the sender of an invalid data plane frame receives the reason, and a version mismatch is shown on its screen', async ({
   context,
   server,
 }) => {
@@ -49,7 +49,7 @@ test('the sender of a bad lab frame learns what was wrong, and of a wrong versio
   await expect(eve.page.getByRole('alert')).toContainText('older or newer');
 });
 
-test('the sender of a bad message of the system plane learns the same @full', async ({ context, server }) => {
+test('the sender of an invalid control plane message receives the reason, and a version mismatch is shown on its screen @full', async ({ context, server }) => {
   const { eve } = await openWithHostile(context, server.url);
   await eve.sendSystem({ type: 'explode' });
   await learns(eve, 'system', 'malformed');
@@ -64,7 +64,7 @@ test('the sender of a bad message of the system plane learns the same @full', as
   await expect(eve.page.getByRole('alert')).toContainText('older or newer');
 });
 
-test('garbage in a batch of trace is dropped alone: every Stage goes on @full', async ({
+test('invalid events in a trace batch are dropped individually, and the cluster view keeps working @full', async ({
   context,
   server,
 }) => {
@@ -101,7 +101,7 @@ test('garbage in a batch of trace is dropped alone: every Stage goes on @full', 
   ];
   await honest.page.getByRole('button', { name: 'Events', exact: true }).click();
   await expect(async () => {
-    // Between an answer and the next question nobody listens.
+    // Retry, because trace events are ignored between one response and the next request.
     await eve.sendTrace(events);
     await expect(honest.page.getByText('still-shown')).toBeVisible({ timeout: 1_000 });
   }).toPass();
@@ -110,12 +110,12 @@ test('garbage in a batch of trace is dropped alone: every Stage goes on @full', 
     .poll(() => eve.said.filter((line) => line.includes('5 of 7 trace events')).length)
     .toBeGreaterThanOrEqual(2);
   expect(await honest.submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
-  // What came after the garbage was drawn, and what comes now is.
+  // The event after the invalid ones was rendered, and new events still are.
   await expect(honest.page.getByRole('heading', { name: 'What just happened' })).toBeVisible();
   await expect.poll(() => appliedOf(honest)).toBeGreaterThan(0);
 });
 
-test('a clock at the end of all numbers stops no node from speaking @full', async ({ context, server }) => {
+test('a frame with the maximum logical clock value does not stop nodes from sending @full', async ({ context, server }) => {
   const { honest, tabs, eve } = await openWithHostile(context, server.url);
   await startRaft(tabs);
   const { run } = await honest.status();

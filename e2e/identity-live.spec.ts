@@ -2,13 +2,13 @@ import { expect } from '@playwright/test';
 import { test } from './support/live.js';
 import { agreed, entered, host, meshed, nth, openRoom, openTab, startRaft } from './support/tabs.js';
 
-test('two tabs of one name are two nodes, a duplicated tab is a third, and all three vote @full', async ({
+test('two tabs with the same name and a duplicated tab are three distinct voters @full', async ({
   context,
   server,
 }) => {
   const first = host(await openRoom(context, server.url, ['tiger']));
   const second = await openTab(context, first.page.url());
-  // What a duplicate has in common with its original: the address, and a copy of the session's storage.
+  // A duplicated tab has the original's URL and a copy of its session storage.
   const opening = context.waitForEvent('page');
   await second.page.evaluate(() => window.open(location.href));
   const third = await entered(await opening);
@@ -26,7 +26,7 @@ test('two tabs of one name are two nodes, a duplicated tab is a third, and all t
   await agreed(tabs);
 });
 
-test('opening a room turns the address into the one that brings this node back', async ({
+test('opening a room rewrites the URL so that it restores the same node', async ({
   context,
   server,
 }) => {
@@ -41,7 +41,7 @@ test('opening a room turns the address into the one that brings this node back',
   expect((await back.room()).host).toBe(true);
 });
 
-test('the front page offers to come back under the names kept in this browser', async ({
+test('the home page offers to rejoin under the names stored in this browser', async ({
   context,
   server,
 }) => {
@@ -60,7 +60,7 @@ test('the front page offers to come back under the names kept in this browser', 
   expect(await first.seen(id)).toMatchObject({ name: 'jun', presence: 'here' });
 });
 
-test('Back leads from a room to the front page, and Forward into the room again as the same node @full', async ({
+test('Back goes from a room to the home page, and Forward rejoins as the same node @full', async ({
   context,
   server,
 }) => {
@@ -80,7 +80,7 @@ test('Back leads from a room to the front page, and Forward into the room again 
   await meshed([first, await entered(page)]);
 });
 
-test('a code that leads nowhere is shown, and Back offers the front page @full', async ({ page, server }) => {
+test('an unknown room code is shown in the error, and Back returns to the home page @full', async ({ page, server }) => {
   await page.goto(server.url);
   await page.getByLabel('Code or link').fill('maple-otter-43');
   await page.locator('#join-name').fill('jun');
@@ -90,7 +90,7 @@ test('a code that leads nowhere is shown, and Back offers the front page @full',
   await expect(page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
 });
 
-test('who leaves has left; who closes the tab has crashed @full', async ({ context, server }) => {
+test('a tab that clicks Leave is shown as left, and a closed tab as crashed @full', async ({ context, server }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   const [first, leaving, closing] = [host(tabs), nth(tabs, 1), nth(tabs, 2)];
   const [left, closed] = [await leaving.id(), await closing.id()];
@@ -101,7 +101,7 @@ test('who leaves has left; who closes the tab has crashed @full', async ({ conte
   await expect(leaving.page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
 });
 
-test('a link without a name, as the QR code has it, leaves only the name to be written', async ({
+test("a link without a name, like the QR code's, fills in the room code and focuses the name field", async ({
   context,
   server,
 }) => {

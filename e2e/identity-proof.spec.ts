@@ -5,7 +5,7 @@ import { lieTo } from './support/lying-server.js';
 import { Middle } from './support/middle.js';
 import { entered, host, meshed, openRoom, openTab, type Tab } from './support/tabs.js';
 
-test('a server that puts itself between two tabs is found and named, and a third tab brings them together @full', async ({
+test('a man-in-the-middle attack by the server is detected and reported, and the two tabs connect through a third @full', async ({
   context,
   server,
 }) => {
@@ -31,7 +31,7 @@ test('a server that puts itself between two tabs is found and named, and a third
     await expect(alertOf(tab.page)).toContainText('would have read along');
     await expect(alertOf(tab.page)).toContainText('the signaling server');
   }
-  // Both of their channels ended there: what it could not do is to sign for them.
+  // The attacker did terminate both data channels, but could not forge the tabs' signatures.
   expect(await middle.passed()).toBeGreaterThan(3);
   const tabs = [...honest, jun];
   await meshed(tabs);
@@ -40,7 +40,7 @@ test('a server that puts itself between two tabs is found and named, and a third
   await expect(alertOf(ada.page)).toHaveCount(0);
 });
 
-test('a server that hands out another tab in somebody’s place is found and named at both', async ({
+test('both tabs detect and report a server that substitutes one tab for another identity', async ({
   context,
   server,
 }) => {
@@ -70,7 +70,7 @@ test('a server that hands out another tab in somebody’s place is found and nam
   expect((await ada.room()).tabs.map(({ name }) => name)).toEqual(['ada']);
 });
 
-test('tabs with WebCrypto and without prove themselves to each other @full', async ({ profile, server }) => {
+test('tabs with and without WebCrypto authenticate each other @full', async ({ profile, server }) => {
   const context = await profile.context();
   const ada = await openTab(context, `${server.url}/?host=1&name=ada`);
   const query = `/?room=${await ada.code()}`;
@@ -82,7 +82,10 @@ test('tabs with WebCrypto and without prove themselves to each other @full', asy
   for (const tab of [ada, jun, lea]) expect(await unprovenOf(tab)).toEqual([]);
 });
 
-/** How many tabs a page is linked to, itself included; none before it is in its room. */
+/**
+ * An expression that counts the tabs that a page is linked to, including itself. It is 0 until the page has
+ * joined its room.
+ */
 const linked = `(() => {
   try {
     return quorate.room().tabs.filter(({ link }) => link === 'self' || link === 'direct').length;
@@ -91,8 +94,8 @@ const linked = `(() => {
   }
 })()`;
 
-// Only Chromium is sure to be there for npm test.
-test('Firefox and Chromium prove themselves to each other, and Firefox to itself @full', async ({
+// Tagged @full because `npm test` can only rely on Chromium being installed.
+test('Firefox tabs authenticate with Chromium tabs and with each other @full', async ({
   context,
   server,
 }) => {

@@ -26,7 +26,7 @@ test.afterAll(() => server.close());
 const addressOf = (origin: Origin, room: string, name: string): string =>
   `${origin === 'plain http' ? server.plainUrl : server.url}?${new URLSearchParams({ room, name })}`;
 
-/** Opens the link, and waits until the tab is somebody. */
+/** Opens the link and waits until the tab has an identity. */
 async function open(context: BrowserContext, origin: Origin, name: string, room = 'maple-otter-42') {
   const page = await context.newPage();
   await page.goto(addressOf(origin, room, name));
@@ -36,10 +36,13 @@ async function open(context: BrowserContext, origin: Origin, name: string, room 
 const meOf = (page: Page) => callOn<Harness>(page)('me');
 
 for (const origin of origins) {
-  /** Without locks, a lease tells who holds an identity: the short run sees a reload there, the full one all. */
+  /**
+   * Plain HTTP has no Web Locks, so a lease determines which tab holds an identity. The short suite only
+   * tests a reload there.
+   */
   const slow = origin === 'plain http' ? ' @full' : '';
   test.describe(`on ${origin}`, () => {
-    test('a reloaded tab is the same node, with the same disk, at once', async ({ profile }) => {
+    test('a reloaded tab immediately becomes the same node with the same disk', async ({ profile }) => {
       const { page, me } = await open(await profile.context(), origin, 'tiger');
       expect(me).toMatchObject({ name: 'tiger', origin: 'new', disk: expect.stringContaining('created') });
       expect(me.nodeId).toMatch(/^[a-z2-7]{26}$/);
@@ -53,14 +56,14 @@ for (const origin of origins) {
       expect(await callOn<Harness>(page)('signs')).toBe(true);
     });
 
-    test(`a second tab of the name is another node with a number, and a duplicated one a third${slow}`, async ({
+    test(`a second or duplicated tab with the same name becomes a new node with a numbered name${slow}`, async ({
       profile,
     }) => {
       const context = await profile.context();
       const first = await open(context, origin, 'tiger');
       const second = await open(context, origin, 'tiger');
       expect(second.me).toMatchObject({ name: 'tiger 2', origin: 'new', waited: 0 });
-      // What a duplicate has in common with its original: the address, and a copy of the session's storage.
+      // A duplicated tab has the original's URL and a copy of its session storage.
       const opening = context.waitForEvent('page');
       await first.page.evaluate(() => window.open(location.href));
       const duplicate = await opening;
@@ -72,7 +75,7 @@ for (const origin of origins) {
       expect(elsewhere.me).toMatchObject({ name: 'tiger', origin: 'new' });
     });
 
-    test(`after the tab was closed, the next one under its name is that node again${slow}`, async ({
+    test(`a new tab with the name of a closed tab becomes the same node${slow}`, async ({
       profile,
     }) => {
       const context = await profile.context();
@@ -90,12 +93,12 @@ for (const origin of origins) {
       });
     });
 
-    test(`a crashed page is the same node when it is loaded again${slow}`, async ({ profile }) => {
+    test(`a crashed page becomes the same node when it is loaded again${slow}`, async ({ profile }) => {
       const context = await profile.context();
       const { page, me } = await open(context, origin, 'tiger');
       const crashed = page.waitForEvent('crash');
       const session = await context.newCDPSession(page);
-      // The answer never comes: the page is gone.
+      // This request never completes, because the page is gone.
       const answered = session.send('Page.crash').then(
         () => 'answered',
         () => 'gone',
@@ -103,13 +106,13 @@ for (const origin of origins) {
       await crashed;
       const back = await open(context, origin, 'tiger');
       expect(back.me).toMatchObject({ nodeId: me.nodeId, name: 'tiger', origin: 'returning' });
-      // Where only a lease can tell, the screen says what it is waiting for.
+      // Without Web Locks, the tab has to wait for the lease to expire, and reports that it is waiting.
       expect(back.me.waited > 0).toBe(origin === 'plain http');
       await page.close();
       expect(await answered).toBe('gone');
     });
 
-    test(`after the browser was killed, the same link is the same node${slow}`, async ({ profile }) => {
+    test(`the same link restores the same node after the browser was killed${slow}`, async ({ profile }) => {
       const { page, me } = await open(await profile.context(), origin, 'tiger');
       expect(await callOn<Harness>(page)('write')).toBe('null');
       await profile.kill();
@@ -118,7 +121,7 @@ for (const origin of origins) {
       expect(back.me.disk).toContain('found');
     });
 
-    test(`a node whose disk is lost comes back as a new one under its name${slow}`, async ({ profile }) => {
+    test(`a node whose disk is lost returns as a new node with the same name${slow}`, async ({ profile }) => {
       const { page, me } = await open(await profile.context(), origin, 'tiger');
       await callOn<Harness>(page)('leave');
       await callOn<Harness>(page)('removeDisk', me.nodeId);
@@ -134,7 +137,7 @@ for (const origin of origins) {
       expect(await meOf(page)).toMatchObject({ nodeId: back.nodeId, origin: 'returning' });
     });
 
-    test(`who opens a room is, by the link it gets, the node that opened it @full`, async ({ profile }) => {
+    test('the link of a newly opened room restores the node that opened it @full', async ({ profile }) => {
       const context = await profile.context();
       const page = await context.newPage();
       await page.goto(origin === 'plain http' ? server.plainUrl : server.url);
@@ -144,7 +147,7 @@ for (const origin of origins) {
       expect(await meOf(page)).toMatchObject({ nodeId: opened.nodeId, origin: 'returning' });
     });
 
-    test(`kept identities are listed, the last used first, and forgotten with their disks${slow}`, async ({
+    test(`stored identities are listed most recently used first, and can be deleted with their disks${slow}`, async ({
       profile,
     }) => {
       const context = await profile.context();
@@ -164,7 +167,7 @@ for (const origin of origins) {
   });
 }
 
-test('on plain http, a frozen holder is succeeded, finds out when it thaws, and can write no more @full', async ({
+test('on plain HTTP, a frozen tab loses its identity to a new tab and cannot write after it resumes @full', async ({
   launchOptions,
 }) => {
   const browser = await launchWithBackground(launchOptions, [plainHostArg]);

@@ -7,7 +7,10 @@ import { agreed, openRoom, startRaft, type Tab, without } from './support/tabs.j
 
 const names = ['ada', 'jun', 'minji'];
 
-/** Fetches what a tab's instance recorded. As text: bytes and all numbers come through as they are. */
+/**
+ * Fetches the inputs that a protocol instance recorded in a tab. They are transferred as JSON text that
+ * preserves bytes and non-finite numbers.
+ */
 async function recordingOf(tab: Tab, instance: string): Promise<InputRecording> {
   const text = await tab.page.evaluate(async (name) => {
     const recording = await window.quorate.inputs(name);
@@ -22,10 +25,10 @@ async function recordingOf(tab: Tab, instance: string): Promise<InputRecording> 
   });
 }
 
-/** Runs it again here, and holds what comes of it against what happened in the tab. */
+/** Replays the recorded inputs in Node and compares the result with what happened in the tab. */
 async function expectRepeats(tab: Tab, instance: 'server' | 'client'): Promise<void> {
   const process = findProtocol('raft')?.instances[instance]?.process;
-  if (process === undefined) throw new Error('raft is not in the registry');
+  if (process === undefined) throw new Error('Raft is not in the protocol registry.');
   const recording = await recordingOf(tab, instance);
   const applied: number[] = [];
   const written = new Set<number>();
@@ -36,7 +39,7 @@ async function expectRepeats(tab: Tab, instance: 'server' | 'client'): Promise<v
     }
   });
   expect(encodeValue(state)).toEqual(encodeValue(recording.end));
-  // What the tab's host had to report tells which effects it had been given.
+  // The completion events from the tab's runtime show which effects the process emitted there.
   const reported = recording.events.flatMap((event) =>
     event.type === 'executed' ? event.outcomes.map(({ index }) => index) : [],
   );
@@ -48,7 +51,7 @@ async function expectRepeats(tab: Tab, instance: 'server' | 'client'): Promise<v
   if (instance === 'server') expect(applied.length).toBeGreaterThan(20);
 }
 
-test('what happened to each node of a live cluster can be fetched, and run again to the byte @full', async ({
+test('replaying the recorded inputs of each live node reproduces its state byte for byte @full', async ({
   context,
   server,
 }) => {
@@ -58,9 +61,9 @@ test('what happened to each node of a live cluster can be fetched, and run again
     for (let value = 0; value < 5; value++)
       expect(await tab.submit({ op: 'put', path: `/inputs/${i}`, value })).toMatchObject({ ok: true });
   }
-  // Its new life begins with what its disk held.
+  // A new incarnation's recording starts from the contents of its disk.
   const [restarted] = without(tabs, leader);
-  if (restarted === undefined) throw new Error('there is no follower');
+  if (restarted === undefined) throw new Error('Expected at least one follower.');
   await restarted.page.evaluate(() => window.quorate.crash());
   expect(await restarted.codeOf('quorate.inputs()')).toBe('crashed');
   await restarted.page.evaluate(() => window.quorate.restart());

@@ -3,7 +3,7 @@ import { test } from './support/live.js';
 import { openPanel } from './support/stage.js';
 import { host, openRoom, patient, startRun } from './support/tabs.js';
 
-test('Multi-Paxos: a leader whose clock goes too slow answers with an old word, which the class is asked about, and the screen says why @full', async ({
+test('Multi-Paxos: a leader with a slow clock serves a stale read, which triggers a poll and is explained on screen @full', async ({
   context,
   server,
 }) => {

@@ -6,7 +6,10 @@ import { broadcast, delivered } from './support/sides.js';
 import { openNode, openPanel } from './support/stage.js';
 import { agreed, entered, host, nth, openRoom, openTab, type Tab, without } from './support/tabs.js';
 
-/** A view lasts longer than busy cores take for a request: who lies as primary must still be it. */
+/**
+ * The view timeout is longer than a request takes on a busy machine, so that a Byzantine primary is not
+ * replaced by accident.
+ */
 const options = { checkpointInterval: 4, window: 16, viewTimeoutMs: 4_000, statusMs: 300 };
 
 let context: BrowserContext;
@@ -21,7 +24,7 @@ async function open(given: BrowserContext, url: string, names: readonly string[]
 
 test.afterEach(() => context.close());
 
-/** Starts PBFT with all tabs, the first voter being the primary of view 0; nobody lies. */
+/** Starts PBFT with all tabs as correct nodes. The first voter is the primary of view 0. */
 async function start(order: readonly string[]): Promise<void> {
   const given = { protocol: 'pbft', voters: order, options };
   await host(tabs).page.evaluate((how) => window.quorate.start(how), given);
@@ -32,7 +35,10 @@ const stop = (): Promise<unknown> => host(tabs).page.evaluate(() => window.quora
 
 type Role = 'primary' | 'backup';
 
-/** Starts anew until this node has this role when a first command is through: on busy cores views may pass before anybody lies. */
+/**
+ * Restarts the run until `node` has the given role after a first command. On a busy machine, views may change
+ * before any fault is injected.
+ */
 async function startAs(role: Role, node: string): Promise<void> {
   const others = voters.filter((id) => id !== node);
   const [first = '', ...rest] = others;
@@ -44,7 +50,7 @@ async function startAs(role: Role, node: string): Promise<void> {
   }).toPass();
 }
 
-/** The host makes these nodes lie, in secret. */
+/** Makes these nodes secretly Byzantine, through the host's API. */
 const lie = (...liars: { readonly node: string; readonly strategy: Strategy }[]) =>
   host(tabs).page.evaluate(
     (given) => window.quorate.faults.set(given.map((liar) => ({ kind: 'byzantine', ...liar }))),
@@ -53,15 +59,15 @@ const lie = (...liars: { readonly node: string; readonly strategy: Strategy }[])
 
 const tabOf = (id: string): Tab => nth(tabs, voters.indexOf(id));
 
-/** How many states of the store these tabs are in. */
+/** Counts the distinct store states among these tabs. */
 async function statesOf(among: readonly Tab[]): Promise<number> {
   const statuses = await Promise.all(among.map((tab) => tab.status()));
   return new Set(statuses.map(({ appliedIndex, digest }) => `${appliedIndex} ${digest}`)).size;
 }
 
 /**
- * Each of these tabs has a command committed, and all come to the same store. A primary that has told one of them another order than
- * the rest leaves that one behind, until the next checkpoint of the rest: so commands go on meanwhile.
+ * Commits a command from each of these tabs and waits until their stores agree. An equivocating primary can
+ * leave one replica behind until the next checkpoint, so more commands are submitted while waiting.
  */
 async function commit(among: readonly Tab[], value: string): Promise<void> {
   const put = async (tab: Tab): Promise<void> => {
@@ -74,7 +80,9 @@ async function commit(among: readonly Tab[], value: string): Promise<void> {
   }).toPass({ timeout: 30_000 });
 }
 
-/** Commands of these tabs go on until each has checked that this node has signed what contradicts itself. */
+/**
+ * Submits commands until each of these tabs has verified conflicting signed messages from the Byzantine node.
+ */
 async function provedTo(among: readonly Tab[], liar: string): Promise<void> {
   const proved = (tab: Tab): Promise<readonly string[]> =>
     tab.page.evaluate(() => window.quorate.safety()?.leftOut ?? []);
@@ -85,11 +93,11 @@ async function provedTo(among: readonly Tab[], liar: string): Promise<void> {
   }).toPass();
 }
 
-/** All of the room's liars that a tab knows of, as its API says. */
+/** Returns the Byzantine nodes that a tab's API reports. */
 const knownTo = async (tab: Tab): Promise<unknown> =>
   (await tab.room()).liars.map(({ node, strategy, revealed }) => [node, strategy, revealed]);
 
-test('the host makes the primary equivocate: the honest agree and prove it, and nobody else is told how it lies until it is revealed @full', async ({
+test('with an equivocating primary, correct nodes agree and obtain evidence, and the strategy stays secret until revealed @full', async ({
   browser,
   server,
 }) => {
@@ -114,7 +122,7 @@ test('the host makes the primary equivocate: the honest agree and prove it, and 
     expect(await tab.page.locator('body').innerText()).not.toContain('Two stories');
   }
 
-  // It is a secret that its own tab and its host's remember.
+  // The Byzantine tab and the host both remember the secret across a reload.
   await tabOf(jun).page.reload();
   await host(tabs).page.reload();
   for (const tab of [tabOf(jun), host(tabs)]) {
@@ -135,18 +143,19 @@ test('the host makes the primary equivocate: the honest agree and prove it, and 
   }
   await commit(tabs, 'the truth');
 
-  // The host's page has picked nothing since it was reloaded: it goes on with what the room ran.
+  // The host has selected no protocol since the reload, so the lobby preselects the one that ran last.
   await host(tabs).page.evaluate(() => window.quorate.stop());
   await host(tabs).page.getByRole('button', { name: 'Room', exact: true }).click();
   await expect(host(tabs).page.getByRole('button', { name: /^PBFT/, pressed: true })).toBeVisible();
 });
 
-test('under reliable broadcast one who equivocates makes tabs deliver two contents under one name, and each tab says so @full', async ({
+test('reliable broadcast: an equivocating sender causes two payloads for one message ID, and every tab reports the violation @full', async ({
   browser,
   server,
 }) => {
   await open(await browser.newContext(quiet), server.url, ['ada', 'jun', 'minji', 'sora']);
-  // Who is slow on a busy machine must not be suspected: others would relay what they were told before all have been told.
+  // A slow node must not be suspected, or others would relay their version before every node has received its
+  // own.
   const patience = { detector: { acceptablePauseMs: 3_000 } };
   await host(tabs).page.evaluate(
     (options) => window.quorate.start({ protocol: 'reliable', options }),
@@ -177,7 +186,7 @@ test('under reliable broadcast one who equivocates makes tabs deliver two conten
   await expect(page.getByRole('dialog')).toContainText('the content of its broadcast 1');
 });
 
-test('whoever may not make others lie is told so, and a student makes its own node lie @full', async ({
+test('a student can make their own node Byzantine while permitted, but no other node @full', async ({
   browser,
   server,
 }) => {
@@ -204,7 +213,7 @@ test('whoever may not make others lie is told so, and a student makes its own no
   expect(ada).not.toBe(jun);
 });
 
-test('a student chooses how to lie from a list, reveals it, tells the truth, and may choose again @full', async ({
+test('a student selects Byzantine strategies, reveals them, stops them and can select again @full', async ({
   browser,
   server,
 }) => {
@@ -230,7 +239,7 @@ test('a student chooses how to lie from a list, reveals it, tells the truth, and
   await expect(disc).toBeVisible();
 });
 
-test('a button that cuts the primary off lets a secret liar lie on: it still has something to reveal @full', async ({
+test('isolating the primary from the UI leaves a secret Byzantine node active, so it can still be revealed @full', async ({
   browser,
   server,
 }) => {
@@ -248,7 +257,7 @@ test('a button that cuts the primary off lets a secret liar lie on: it still has
   for (const tab of tabs) await expect.poll(() => knownTo(tab)).toEqual([[jun, 'replay', true]]);
 });
 
-test('a silent node stays silent over a crash of its lab, and a page that watches sees nothing of it @full', async ({
+test('a silent Byzantine node stays silent after a restart, and a spectator tab cannot see that it is Byzantine @full', async ({
   browser,
   server,
 }) => {
@@ -265,7 +274,7 @@ test('a silent node stays silent over a crash of its lab, and a page that watche
   expect(await host(tabs).codeOf(`quorate.restart('${jun}')`)).toBe('ok');
   await expect.poll(async () => (await liar.status()).running).toBe(true);
   await commit(without(tabs, liar), 'without it');
-  /** How many events of this type the liar's server has had since it crashed. */
+  /** Counts the events of this type at the Byzantine node's server since it crashed. */
   const count = (type: 'delivered' | 'sent'): Promise<number> =>
     liar.page.evaluate(
       ([wanted, node, since]) =>
@@ -284,12 +293,12 @@ test('a silent node stays silent over a crash of its lab, and a page that watche
   await commit(tabs, 'with it');
 });
 
-/** What a liar of this kind signs contradicts itself; of the others nothing can be proved. */
+/** Returns whether the strategy signs conflicting messages. The other strategies leave no evidence. */
 const isProvable = (strategy: Strategy): boolean =>
   ['equivocating', 'corrupt-digest', 'targeted', 'random'].includes(strategy);
 
 for (const role of ['primary', 'backup'] as const) {
-  test(`as ${role}, a liar of each kind in turn keeps nobody from agreeing @full`, async ({
+  test(`correct nodes agree under every strategy of a Byzantine ${role} @full`, async ({
     browser,
     server,
   }) => {
@@ -303,7 +312,7 @@ for (const role of ['primary', 'backup'] as const) {
         await lie({ node: liar, strategy });
         for (let i = 0; i < 4; i += 1) await commit(honest, `${strategy} ${i}`);
         if (isProvable(strategy)) await provedTo(honest, liar);
-        // A lone colluder follows the protocol, so nobody can have evidence against it.
+        // A lone colluder follows the protocol, so no node can have evidence against it.
         if (strategy === 'colluding')
           for (const tab of honest)
             expect(await tab.page.evaluate(() => window.quorate.evidence())).toEqual([]);
@@ -315,7 +324,7 @@ for (const role of ['primary', 'backup'] as const) {
 
 const seven = ['ada', 'jun', 'minji', 'sora', 'theo', 'uma', 'vera'];
 
-test('the primary’s tab is closed, another lies, and a replica that was away catches up @full', async ({
+test('with the primary closed and another node Byzantine, the cluster commits and the reopened replica catches up @full', async ({
   browser,
   server,
 }) => {
@@ -332,13 +341,13 @@ test('the primary’s tab is closed, another lies, and a replica that was away c
   await agreed([...honest, tabOf(jun)]);
 });
 
-/** Whether these two are linked by another connection than those that were there before. */
+/** Returns whether the two tabs share a connection whose fingerprint is not in `before`. */
 async function isLinkedAnew(one: Tab, other: Tab, before: readonly string[]): Promise<boolean> {
   const atOther = await fingerprints(other.page, 'other');
   return (await fingerprints(one.page, 'own')).some((own) => !before.includes(own) && atOther.includes(own));
 }
 
-test('seven tabs with two liars go on while a link is lost and when it is there again, and the honest agree @full', async ({
+test('five correct nodes out of seven keep agreeing with two Byzantine nodes while a link is lost and restored @full', async ({
   browser,
   server,
 }) => {

@@ -13,7 +13,7 @@ import {
   without,
 } from './support/tabs.js';
 
-/** So few that a newcomer needs the snapshot: the log no longer reaches back to its beginning. */
+/** Options that compact the log so often that a new node needs a snapshot to catch up. */
 const compacting = { ...patient, snapshotEveryEntries: 20, snapshotTrailingEntries: 5 };
 
 async function reconfigure(tabs: readonly Tab[], voters: readonly Tab[]): Promise<void> {
@@ -25,7 +25,7 @@ async function votersOf(tab: Tab): Promise<string[]> {
   return [...(await tab.status()).voters].sort();
 }
 
-test('a sixth tab joins a running cluster, catches up by a snapshot and votes; then the leader is removed @full', async ({
+test('a sixth tab joins as a voter and catches up from a snapshot, and the leader can then be removed @full', async ({
   context,
   server,
 }) => {
@@ -58,19 +58,19 @@ test('a sixth tab joins a running cluster, catches up by a snapshot and votes; t
   expect(await votersOf(next)).not.toContain(await leader.id());
   expect(await next.submit({ op: 'put', path: '/after', value: 'removed' })).toMatchObject({ ok: true });
   await agreed(rest);
-  // Who has no vote any more still asks the cluster.
+  // A removed voter can still submit commands as a client.
   await expect.poll(async () => (await leader.status()).role).toBe('client');
   expect(await leader.submit({ op: 'get', path: '/after' })).toMatchObject({ value: 'removed' });
 });
 
-test('a cluster goes from five voters to one and back, and answers every read and write all along @full', async ({
+test('a cluster shrinks from five voters to one and grows back while serving every read and write @full', async ({
   context,
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'tomas', 'lea']);
   await startRaft(tabs, compacting);
   let isOver = false;
-  /** Each tab writes what it then reads, one after the other, whether it votes or not. */
+  /** Writes a value and reads it back in a loop. Every tab does this, whether or not it is a voter. */
   const use = async (tab: Tab, path: string): Promise<number> => {
     let count = 0;
     for (; !isOver; count += 1) {
@@ -80,12 +80,12 @@ test('a cluster goes from five voters to one and back, and answers every read an
     return count;
   };
   const change = async () => {
-    // The first stays: the host. Who leads may be among those that go.
+    // The host is first and always stays a voter. The leader may be among those removed.
     for (const count of [4, 3, 2, 1, 2, 3, 4, 5]) {
       await reconfigure(tabs, tabs.slice(0, count));
       await expect.poll(() => votersOf(host(tabs))).toHaveLength(count);
       const { appliedIndex } = await host(tabs).status();
-      // It does not only change its voters: the log grows under each of them.
+      // Make sure that commands are committed under each configuration.
       await expect
         .poll(async () => (await host(tabs).status()).appliedIndex)
         .toBeGreaterThan(appliedIndex + tabs.length);
@@ -99,7 +99,7 @@ test('a cluster goes from five voters to one and back, and answers every read an
   await agreed(tabs);
 });
 
-test('when a majority has gone for good, the host starts anew from the most advanced log that is left, marked as unsafe @full', async ({
+test('after the permanent loss of a majority, unsafe recovery starts a new run from the longest surviving log and shows a warning @full', async ({
   context,
   server,
 }) => {
@@ -119,7 +119,7 @@ test('when a majority has gone for good, the host starts anew from the most adva
   expect(kept).toMatchObject({ run: before.run, lastIndex: before.lastIndex });
   await leaderOf(left);
   for (const tab of left) {
-    expect(await tab.status()).toMatchObject({ salvaged: kept, voters: expect.any(Array) });
+    expect(await tab.status()).toMatchObject({ recoveredFrom: kept, voters: expect.any(Array) });
     expect((await tab.status()).run).not.toBe(before.run);
     await expect.poll(() => votersOf(tab)).toHaveLength(2);
     for (let i = 0; i < 5; i += 1)
@@ -128,7 +128,7 @@ test('when a majority has gone for good, the host starts anew from the most adva
   expect(await host(tabs).submit({ op: 'put', path: '/new', value: 1 })).toMatchObject({ ok: true });
   await expect(host(tabs).page.getByText('Unsafe: this run goes on from the log of')).toBeVisible();
 
-  // It has begun: a survivor that restarts goes on from there, not from the old log again.
+  // A survivor that restarts now continues the new run and does not recover from the old log again.
   for (const tab of left) {
     const id = await tab.id();
     await host(tabs).page.evaluate((node) => window.quorate.crash(node), id);

@@ -3,7 +3,7 @@ import type { Entry, Harness } from './pages/mesh/harness.js';
 
 export type { Entry, Harness } from './pages/mesh/harness.js';
 
-/** One tab of the mesh under test. */
+/** A browser tab that runs the mesh test harness. */
 export class MeshTab {
   readonly id: string;
   readonly page: Page;
@@ -19,7 +19,7 @@ export class MeshTab {
     return new MeshTab(id, page);
   }
 
-  /** Calls a function of the page's harness. */
+  /** Calls a function of the harness in this tab's page. */
   call<Name extends Exclude<keyof Harness, 'log'>>(
     name: Name,
     ...args: Parameters<Harness[Name]>
@@ -44,7 +44,7 @@ export class MeshTab {
     return (await this.log()).filter((entry): entry is Extract<Entry, { what: What }> => entry.what === what);
   }
 
-  /** The peers to which the links are open. */
+  /** Returns the sorted IDs of the peers that this tab has a direct link to. */
   async connected(): Promise<readonly string[]> {
     const links = await this.call('links');
     return links

@@ -22,14 +22,14 @@ const expectLinks = (tab: MeshTab, ids: readonly string[]): Promise<void> =>
 
 async function openPair(context: BrowserContext): Promise<readonly [MeshTab, MeshTab]> {
   const [first, second] = await openMesh(context, ['a', 'b']);
-  if (first === undefined || second === undefined) throw new Error('a pair has two tabs');
+  if (first === undefined || second === undefined) throw new Error('Expected two tabs.');
   return [first, second];
 }
 
 const frames = async (tab: MeshTab) =>
   (await tab.entries('frame')).map(({ lane, name, bytes, whole }) => ({ lane, name, bytes, whole }));
 
-test('five tabs that want each other come up as a full mesh, each with a round-trip time', async ({
+test('five tabs that request links to each other form a full mesh and measure round-trip times', async ({
   context,
 }) => {
   const tabs = await openMesh(context, ['a', 'b', 'c', 'd', 'e']);
@@ -42,7 +42,7 @@ test('five tabs that want each other come up as a full mesh, each with a round-t
   }
 });
 
-test('a link that only one side wants comes up, whichever side that is, and goes when it is released', async ({
+test('a link opens when either side requests it and closes when it is released', async ({
   context,
 }) => {
   const tabs = await Promise.all(['a', 'b', 'c'].map((id) => MeshTab.open(context, server.url, id)));
@@ -57,7 +57,7 @@ test('a link that only one side wants comes up, whichever side that is, and goes
   await expect.poll(() => b.entries('down')).toMatchObject([{ peer: 'a', reason: 'released' }]);
 });
 
-test('frames of all sizes arrive whole and in order, on every lane', async ({ context }) => {
+test('frames of all sizes arrive intact and in order on every lane', async ({ context }) => {
   const [a, b] = await openPair(context);
   const sizes = [1, 16 * 1024, 1024 * 1024, 0, 4 * 1024 * 1024, 16 * 1024 - 4, 100];
   for (const lane of ['control', 'protocol', 'bulk'] as const) {
@@ -77,7 +77,7 @@ test('frames of all sizes arrive whole and in order, on every lane', async ({ co
   expect(await a.call('send', 'nobody', 'bulk', 1, 1)).toBe('no-link');
 });
 
-test('a protocol frame overtakes bulk that was sent before it', async ({ context }) => {
+test('a protocol frame overtakes bulk frames that were sent before it', async ({ context }) => {
   const [a, b] = await openPair(context);
   await a.page.evaluate(() => {
     const { send } = Reflect.get(globalThis, 'harness');
@@ -93,7 +93,7 @@ test('a protocol frame overtakes bulk that was sent before it', async ({ context
   expect(lanes.indexOf('control')).toBeLessThan(lanes.indexOf('protocol'));
 });
 
-test('a lane that is full answers overflow, and what it had taken still arrives @full', async ({
+test('a full lane returns overflow and still delivers the frames that it accepted @full', async ({
   context,
 }) => {
   const [a, b] = await openPair(context);
@@ -107,10 +107,10 @@ test('a lane that is full answers overflow, and what it had taken still arrives 
   await expect.poll(async () => (await frames(b)).filter(({ whole }) => whole).length).toBe(taken);
 });
 
-test('a closed tab has crashed at once for its peers', async ({ context }) => {
+test('peers immediately report a closed tab as crashed', async ({ context }) => {
   const [a, b, c] = await openMesh(context, ['a', 'b', 'c']);
   await b?.page.close({ runBeforeUnload: true });
-  // ICE would need more than five seconds to notice anything.
+  // ICE alone would take more than five seconds to detect this.
   for (const tab of [a, c]) {
     await expect
       .poll(async () => tab?.entries('down'), { timeout: 3_000 })
@@ -118,7 +118,7 @@ test('a closed tab has crashed at once for its peers', async ({ context }) => {
   }
 });
 
-test('a tab that says goodbye has left, and links come back when it wants them again', async ({
+test('a tab that sends goodbye is reported as left, and can request its links again', async ({
   context,
 }) => {
   const [a, b] = await openPair(context);
@@ -128,10 +128,10 @@ test('a tab that says goodbye has left, and links come back when it wants them a
   await expectLinks(a, ['b']);
 });
 
-test('a reloaded tab has crashed, and is linked again as soon as it asks', async ({ context }) => {
+test('a reloaded tab is reported as crashed and reconnects as soon as it requests links', async ({ context }) => {
   const ids = ['a', 'b', 'c'];
   const tabs = await openMesh(context, ids);
-  // Once as the initiator of a pair, once as the other side.
+  // Reload once as the initiator of a link and once as the responder.
   for (const again of [tabs[0], tabs[2]]) {
     await again?.page.reload();
     await again?.call('want', ids);
@@ -144,7 +144,7 @@ test('a reloaded tab has crashed, and is linked again as soon as it asks', async
   ]);
 });
 
-test('a tab that does not run is silent, not gone, and is back when it runs again @full', async ({
+test("a suspended tab's link becomes silent without closing, and recovers when the tab resumes @full", async ({
   context,
 }) => {
   const [a, b] = await openPair(context);
@@ -158,14 +158,14 @@ test('a tab that does not run is silent, not gone, and is back when it runs agai
   expect([await a.entries('down'), await b.entries('down')]).toEqual([[], []]);
 });
 
-test('malformed messages are dropped and reported to both sides, and the link goes on', async ({
+test('malformed messages are dropped and reported to both sides, and the link stays open', async ({
   context,
 }) => {
   const [a, b] = await openPair(context);
   await a.call('sendRaw', 'text');
   await a.call('sendRaw', [9, 0, 0, 0, 0]);
   await a.call('sendRaw', [1, 0xff, 0, 1, 0]);
-  // Each went out on both channels.
+  // Each message was sent on both channels.
   const codes = ['malformed', 'malformed', 'not-binary', 'not-binary', 'wrong-version', 'wrong-version'];
   await expect.poll(async () => (await b.entries('violation')).map(({ code }) => code).sort()).toEqual(codes);
   await expect.poll(async () => (await a.entries('accused')).map(({ code }) => code).sort()).toEqual(codes);
@@ -174,11 +174,11 @@ test('malformed messages are dropped and reported to both sides, and the link go
   expect(await b.entries('down')).toEqual([]);
 });
 
-test('a peer that goes on breaking the rules loses the link @full', async ({ context }) => {
+test('repeated protocol violations close the link @full', async ({ context }) => {
   const [a, b] = await openPair(context);
   for (let count = 0; count < 5; count += 1) await a.call('sendRaw', [9, 9, 9, 9, 9]);
   await expect.poll(() => a.entries('down')).toMatchObject([{ peer: 'b', reason: 'lost' }]);
   await expect.poll(() => b.entries('down')).toMatchObject([{ peer: 'a', reason: 'lost' }]);
-  // It is still wanted, so it is made anew.
+  // The link is still requested, so it is reopened.
   await expectLinks(b, ['a']);
 });

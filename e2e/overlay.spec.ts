@@ -6,15 +6,18 @@ import { hasHeard, host, nth, openTab, type Tab } from './support/tabs.js';
 
 const voterCount = 5;
 /**
- * So patient that an election is not the machine's doing, with as many tabs as this. At real time: in slow motion each of them draws more
- * pictures, and all share one machine.
+ * Timeouts long enough that CPU load does not cause elections with this many tabs. The test runs at real-time
+ * speed, because slow motion renders more frames and all tabs share one machine.
  */
 const veryPatient = { electionTimeoutMinMs: 3_000, electionTimeoutMaxMs: 6_000, heartbeatMs: 750 } as const;
-/** The overlay's links of one tab; a voter has those to the other voters as well. */
+/** Maximum number of overlay links per tab. A voter also has links to the other voters. */
 const overlayLinksMax = 6;
 const overlayLinksMin = 4;
 
-/** The host knows of all tabs, whether it is linked to them or not. */
+/**
+ * Opens a room with `tabCount` tabs and waits until the host knows of all of them, whether or not it is
+ * linked to them.
+ */
 async function openLargeRoom(context: BrowserContext, origin: string, tabCount: number): Promise<Tab[]> {
   const first = await openTab(context, `${origin}/?host=1&name=tab0`);
   const code = await first.code();
@@ -30,7 +33,10 @@ async function hereFor(tab: Tab): Promise<number> {
   return (await tab.room()).tabs.filter(({ presence }) => presence === 'here').length;
 }
 
-/** Each tab has more links than the test closes tabs, so that it can't lose all of them at once: without the server no way leads back. */
+/**
+ * Waits until each tab has more links than the test closes tabs. A tab that lost all its links could not
+ * reconnect without the server.
+ */
 async function settle(tabs: readonly Tab[]): Promise<void> {
   const openLinks = async (tab: Tab): Promise<number> =>
     (await tab.room()).tabs.filter(({ link }) => link === 'direct').length;
@@ -42,7 +48,7 @@ async function linksOf(tab: Tab): Promise<number> {
   return (await tab.room()).tabs.filter(({ link }) => !['self', 'indirect', 'closed'].includes(link)).length;
 }
 
-/** Takes the link between two tabs away, and waits until they have another. */
+/** Breaks the link between two tabs and waits until they have a new one. */
 async function loseLink(one: Tab, other: Tab): Promise<void> {
   const before = await fingerprints(one.page, 'own');
   const [ofOne, ofOther] = [await one.id(), await other.id()];
@@ -54,7 +60,7 @@ async function loseLink(one: Tab, other: Tab): Promise<void> {
   await expect.poll(isAgain).toBe(true);
 }
 
-/** Each of these tabs says a word, all at once, and each hears every one. */
+/** Broadcasts one message from each tab concurrently and waits until every tab has delivered all of them. */
 async function sayAll(tabs: readonly Tab[]): Promise<void> {
   const words = tabs.map((_, i) => `word ${i}.`);
   await Promise.all(
@@ -63,7 +69,7 @@ async function sayAll(tabs: readonly Tab[]): Promise<void> {
   for (const { page } of tabs) await expect.poll(() => page.evaluate(hasHeard, words)).toBe(true);
 }
 
-test('thirteen tabs: all that is said reaches everybody, over few links, without the server, over a lost link and closed tabs @full', async ({
+test('broadcasts reach all tabs of a thirteen-tab overlay after the server stops, a link is lost and tabs close @full', async ({
   context,
 }) => {
   await recordConnections(context);
@@ -77,10 +83,10 @@ test('thirteen tabs: all that is said reaches everybody, over few links, without
     (text) => window.quorate.start(JSON.parse(text)),
     JSON.stringify({ protocol: 'raft', voters, options: veryPatient }),
   );
-  // Each tab opens its session when the run begins, and keeps its links to the voters for a minute after that.
+  // Each tab opens its session when the run starts and keeps its links to the voters for another minute.
   for (const tab of watchers)
     await expect.poll(() => linksOf(tab), { timeout: 100_000 }).toBeLessThanOrEqual(overlayLinksMax);
-  // Who votes leads, and everybody sees it, linked to the leader or not.
+  // Every tab sees a voter as the leader, even without a link to it.
   for (const tab of tabs)
     await expect.poll(async () => voters.includes((await tab.status()).leader ?? '')).toBe(true);
 
@@ -96,7 +102,7 @@ test('thirteen tabs: all that is said reaches everybody, over few links, without
   await Promise.all(closed.map((tab) => tab.close()));
   for (const tab of left) await expect.poll(() => hereFor(tab)).toBe(left.length);
   await sayAll(left);
-  // The host's order reaches a node to which it may have no link.
+  // The host's remote command reaches a node that it may not be linked to.
   const far = await nth(left, left.length - 1).id();
   await host(tabs).page.evaluate((node) => window.quorate.crash(node), far);
   for (const tab of left) await expect.poll(async () => (await tab.seen(far))?.lab).toBe('crashed');

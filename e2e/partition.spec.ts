@@ -7,14 +7,17 @@ import { broadcast, haveAll, type Messages, sayApart, together } from './support
 import { agreed, leaderOf, meshed, nth, openTab, patient, type Tab } from './support/tabs.js';
 
 type Room = {
-  /** Two tabs, the host's first, on the machine whose cable stays. */
+  /** The two tabs on the machine that stays connected. The host is first. */
   readonly few: readonly Tab[];
-  /** Three tabs on the machine whose cable is pulled. */
+  /** The three tabs on the machine that gets disconnected. */
   readonly many: readonly Tab[];
   readonly namespaces: Namespaces;
 };
 
-/** Opens a room on two machines, each a browser in a network of its own, and closes all of it in the end. */
+/**
+ * Opens a room on two simulated machines, each a browser in its own network namespace, runs `use` and cleans
+ * up.
+ */
 async function onTwoMachines(
   server: RunningServer,
   launchOptions: LaunchOptions,
@@ -24,7 +27,7 @@ async function onTwoMachines(
   const browsers = await Promise.all([0, 1].map((index) => browserIn(namespaces, index, launchOptions)));
   try {
     const [left, right] = browsers.map(({ context }) => context);
-    if (left === undefined || right === undefined) throw new Error('two browsers were started');
+    if (left === undefined || right === undefined) throw new Error('Expected two browsers.');
     const origin = `http://${namespaces.address}:${server.port}`;
     const first = await openTab(left, `${origin}/?host=1&name=ada`);
     const code = await first.code();
@@ -47,7 +50,7 @@ async function start(tab: Tab, protocol: string, options: object): Promise<void>
   );
 }
 
-/** Waits until no tab of one side has a link to one of the other: the browsers have given them up. */
+/** Waits until the browsers have closed every link between the two sides. */
 async function apart(few: readonly Tab[], many: readonly Tab[]): Promise<void> {
   for (const [side, others] of [
     [few, many],
@@ -68,10 +71,11 @@ async function apart(few: readonly Tab[], many: readonly Tab[]): Promise<void> {
   }
 }
 
-// Only root can pull a cable: elsewhere the partitions are those that the lab's faults make (controls.spec.ts, broadcast.spec.ts).
+// Network namespaces need root. Otherwise, partitions are only tested through injected faults
+// (controls.spec.ts, broadcast.spec.ts).
 if (canMakeNamespaces()) {
   for (const protocol of ['raft', 'multi-paxos'])
-    test(`a real partition: under ${protocol} the side with a majority goes on, and once the cable is back all agree @full`, async ({
+    test(`${protocol}: in a real network partition the majority keeps committing, and all nodes agree after it heals @full`, async ({
       server,
       launchOptions,
     }) => {
@@ -105,7 +109,7 @@ if (canMakeNamespaces()) {
     });
 
   for (const protocol of ['reliable', 'gossip']) {
-    test(`a real partition: under ${protocol} the two sides’ messages differ, and once the cable is back all have all @full`, async ({
+    test(`${protocol}: in a real network partition the sides deliver different messages, and all nodes have all of them after it heals @full`, async ({
       server,
       launchOptions,
     }) => {
@@ -118,7 +122,8 @@ if (canMakeNamespaces()) {
         const before: Messages = [['together'], ['together']];
 
         await namespaces.cut(1);
-        // First the links still stand, and what is sent waits in them; then they are gone, and with them what waited.
+        // The early messages are queued in links that are still open, and are lost when those close. The late
+        // ones are sent without links.
         const early = await sayApart([few, many], before, 'cable pulled');
         await apart(few, many);
         const late = await sayApart([few, many], early, 'links gone');

@@ -22,7 +22,7 @@ function propose({ page }: Tab, value: string): Promise<Choice> {
   return page.evaluate((given) => window.quorate.propose(given), value);
 }
 
-test('tabs that propose at once are told the same value; one that was away learns it, and each sees it on its screen @full', async ({
+test('concurrent proposers get the same chosen value, a restarted node learns it, and the screen shows it @full', async ({
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
@@ -55,7 +55,7 @@ test('tabs that propose at once are told the same value; one that was away learn
   await expect(safety.getByRole('status')).toHaveText(/All 3 rules hold/);
 });
 
-test('one proposer that lies has two values chosen, and the honest see that they were told different things @full', async ({
+test('an equivocating proposer gets two values chosen, and correct nodes detect the equivocation @full', async ({
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);

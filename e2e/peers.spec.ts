@@ -4,7 +4,7 @@ import { test } from './support/live.js';
 import { startServer } from './support/server.js';
 import { agreed, host, meshed, nth, openRoom, openTab, startRaft } from './support/tabs.js';
 
-test('with the server killed, a link that is lost comes back by way of the other tabs, and commits go on @full', async ({
+test('with the server killed, a lost link is restored by signaling through other tabs, and commits continue @full', async ({
   context,
 }) => {
   const server = await startServer();
@@ -14,7 +14,7 @@ test('with the server killed, a link that is lost comes back by way of the other
   await host(tabs).submit({ op: 'put', path: '/a', value: 1 });
   await server.stop();
   for (const tab of tabs) await expect.poll(async () => (await tab.room()).server).toBe('offline');
-  // Whoever loses the link, the side that makes the offers and the side that waits for them: it comes back.
+  // The link is restored whether the offering or the answering side loses it.
   for (const { page } of [nth(tabs, 0), nth(tabs, 3), nth(tabs, 1)]) {
     const { made } = await countConnections(page);
     await cutConnection(page);
@@ -31,7 +31,7 @@ test('with the server killed, a link that is lost comes back by way of the other
   await agreed(tabs);
 });
 
-test('with introductions stopped, commits and lost links go on, pages are served, and newcomers wait @full', async ({
+test('with signaling stopped, commits continue, lost links are restored and pages are served, but new tabs wait @full', async ({
   context,
   server,
 }) => {
@@ -43,7 +43,7 @@ test('with introductions stopped, commits and lost links go on, pages are served
   await host(tabs).page.getByText('Try something else').click();
   await stop.click();
   for (const tab of tabs) {
-    await expect.poll(() => tab.room()).toMatchObject({ server: 'offline', introductions: false });
+    await expect.poll(() => tab.room()).toMatchObject({ server: 'offline', signalingEnabled: false });
     await expect(tab.page.getByText('The server introduces nobody now; the cluster goes on.')).toBeVisible();
   }
   const newcomer = await openTab(context, `${server.url}/?room=${await host(tabs).code()}&name=lea`);
@@ -65,11 +65,11 @@ test('with introductions stopped, commits and lost links go on, pages are served
   await host(tabs).page.getByRole('button', { name: 'Plug the server in' }).click();
   await meshed([...tabs, newcomer]);
   for (const tab of [...tabs, newcomer])
-    await expect.poll(() => tab.room()).toMatchObject({ server: 'online', introductions: true });
+    await expect.poll(() => tab.room()).toMatchObject({ server: 'online', signalingEnabled: true });
   await expect(host(tabs).page.getByText('The server introduces nobody now')).toHaveCount(0);
 });
 
-test('@full with introductions stopped, a host that was away comes back to its room', async ({
+test('@full with signaling stopped, a host that closed its tab can rejoin its room', async ({
   context,
   server,
 }) => {
@@ -79,7 +79,8 @@ test('@full with introductions stopped, a host that was away comes back to its r
   for (const tab of tabs) await expect.poll(async () => (await tab.room()).server).toBe('offline');
   await host(tabs).close();
   const others = tabs.slice(1);
-  // Nobody but the host could take up introductions again: so they do without the order once it is out of sight.
+  // Only the host can resume signaling, so the other tabs reconnect to the server while the host is
+  // unreachable.
   for (const tab of others)
     await expect.poll(async () => (await tab.room()).server, { timeout: 40_000 }).toBe('online');
   const back = await openTab(context, address);
@@ -88,7 +89,7 @@ test('@full with introductions stopped, a host that was away comes back to its r
   for (const tab of [back, ...others])
     await expect
       .poll(() => tab.room(), { timeout: 20_000 })
-      .toMatchObject({ server: 'offline', introductions: false });
+      .toMatchObject({ server: 'offline', signalingEnabled: false });
   await back.page.evaluate(() => window.quorate.resumeIntroductions());
   for (const tab of [back, ...others])
     await expect.poll(async () => (await tab.room()).server).toBe('online');

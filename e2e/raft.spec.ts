@@ -17,7 +17,7 @@ import {
 
 const names = ['ada', 'jun', 'minji', 'tomas', 'lea'];
 
-test('five tabs with the timeouts of a class elect one leader and agree on a digest @full', async ({
+test('five tabs with the default timeouts elect one leader and agree on a digest @full', async ({
   context,
   server,
 }) => {
@@ -35,7 +35,7 @@ test('five tabs with the timeouts of a class elect one leader and agree on a dig
 });
 
 for (const protocol of ['raft', 'multi-paxos'])
-  test(`${protocol}: when the leader is closed another leads and commits go on; reopened, it is the same node and catches up${protocol === 'raft' ? '' : ' @full'}`, async ({
+  test(`${protocol}: closing the leader's tab elects a new leader, and the reopened tab catches up as the same node${protocol === 'raft' ? '' : ' @full'}`, async ({
     context,
     server,
   }) => {
@@ -55,7 +55,7 @@ for (const protocol of ['raft', 'multi-paxos'])
     expect(await back.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 2 });
   });
 
-test('with two of five left nothing commits, and the pending command completes when a third returns @full', async ({
+test('nothing commits with two of five voters left, and the pending command completes when a third returns @full', async ({
   context,
   server,
 }) => {
@@ -71,7 +71,7 @@ test('with two of five left nothing commits, and the pending command completes w
   const pending = first.submit({ op: 'put', path: '/a', value: 'after' }).finally(() => {
     answered = true;
   });
-  // CheckQuorum: whoever led has noticed that it leads nobody.
+  // CheckQuorum: a leader without a quorum steps down.
   for (const tab of [first, second]) {
     await expect.poll(async () => (await tab.status()).role).not.toBe('leader');
   }
@@ -83,7 +83,7 @@ test('with two of five left nothing commits, and the pending command completes w
   expect(await back.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 'after' });
 });
 
-test('the signaling server may stop: commits go on, and once it is back a new tab can join @full', async ({
+test('commits continue while the signaling server is down, and a new tab can join after it restarts @full', async ({
   context,
 }) => {
   let server = await startServer();
@@ -106,7 +106,7 @@ test('the signaling server may stop: commits go on, and once it is back a new ta
   }
 });
 
-test('one tab alone elects itself and commits @full', async ({ context, server }) => {
+test('a single tab elects itself and commits @full', async ({ context, server }) => {
   const tabs = await openRoom(context, server.url, ['ada']);
   const leader = await startRaft(tabs);
   expect(await leader.submit({ op: 'put', path: '/alone', value: 1 })).toMatchObject({ ok: true });
@@ -114,7 +114,7 @@ test('one tab alone elects itself and commits @full', async ({ context, server }
   expect((await leader.status()).voters).toEqual([await leader.id()]);
 });
 
-test('the history of a run ends with it: the next run has a store and a history of its own @full', async ({
+test('a new run starts with an empty store and an empty history @full', async ({
   context,
   server,
 }) => {
@@ -128,7 +128,7 @@ test('the history of a run ends with it: the next run has a store and a history 
   expect(lines).toEqual(['get invoke', 'get ok']);
 });
 
-test('without a choice, those who joined first vote, in that order, whatever their clocks say @full', async ({
+test('the default voters are the tabs in the order in which they joined, regardless of their clocks @full', async ({
   context,
   server,
 }) => {

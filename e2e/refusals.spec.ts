@@ -4,7 +4,10 @@ import { quiet, test } from './support/live.js';
 import { type Refusal, refuse } from './support/refusals.js';
 import { entered, openTab } from './support/tabs.js';
 
-/** Without these nobody can be a node: the page says so, and what to do. Whatever else a browser refuses, the page does without. */
+/**
+ * Browser APIs that a node cannot work without. If one fails, the page explains what to do. All other APIs
+ * have fallbacks.
+ */
 const needed = [
   'IDBFactory.prototype.open',
   'IDBDatabase.prototype.transaction',
@@ -25,8 +28,8 @@ const sparable = [
   'RTCPeerConnection',
   'StorageManager.prototype.getDirectory',
 ];
-/** Of the worker: each node's disk, and what it signs. */
-const inWorker = [
+/** Browser APIs that the node worker uses for its disk and its signatures. */
+const workerApis = [
   'IDBFactory.prototype.open',
   'StorageManager.prototype.getDirectory',
   'FileSystemFileHandle.prototype.createSyncAccessHandle',
@@ -35,20 +38,20 @@ const inWorker = [
   'SubtleCrypto.prototype.verify',
 ];
 const ways = ['once', 'always', 'never'] as const;
-/** Two at a time: each is a browser's whole start. */
+/** Number of cases that run concurrently. Each case starts a new browser context. */
 const atOnce = 2;
 
 function withPlainHost(options: LaunchOptions): LaunchOptions {
   return { ...options, args: [...(options.args ?? []), plainHostArg] };
 }
 
-/** The outcome that is expected when a call that a node needs is refused. */
+/** Returns the expected outcome when a required API fails. */
 function failureOf({ call, way }: Refusal): RegExp {
   if (way === 'never') return /^still waiting$/;
   return call === 'Worker' ? /^This tab’s node could not st$/ : /^This browser refuses[^,]+$/;
 }
 
-/** What somebody sees who opens a room. */
+/** Opens a room while one API fails, and returns the outcome that the user sees. */
 async function outcomeOf(browser: Browser, url: string, refusal: Refusal): Promise<string> {
   const context = await browser.newContext({ ...quiet, bypassCSP: true });
   const errors: string[] = [];
@@ -61,7 +64,8 @@ async function outcomeOf(browser: Browser, url: string, refusal: Refusal): Promi
       () => {
         const said = document.querySelector('main [role=alert]')?.textContent ?? '';
         if (said !== '') return said.slice(0, 28);
-        // A call that never returns can't be told from a slow one. The timeouts of all fallbacks have passed by now.
+        // A call that never returns is indistinguishable from a slow one. The timeouts of all fallbacks have
+        // passed by now.
         const status = document.querySelector('main [role=status]')?.textContent ?? '';
         if (status.includes('longer than usual') && performance.now() > 30_000) return 'still waiting';
         try {
@@ -81,7 +85,7 @@ async function outcomeOf(browser: Browser, url: string, refusal: Refusal): Promi
 }
 
 for (const isPlain of [false, true])
-  test(`whatever a browser refuses, ${isPlain ? 'on plain http' : 'where there is a secure context'}: in the room, or a sentence that says why not @full`, async ({
+  test(`when any browser API fails ${isPlain ? 'on plain HTTP' : 'in a secure context'}, the page joins the room or explains why it cannot @full`, async ({
     server,
     launchOptions,
   }) => {
@@ -91,7 +95,7 @@ for (const isPlain of [false, true])
     if (isPlain) address.hostname = plainHost;
     const refusals: Refusal[] = ways.flatMap((way) => [
       ...[...needed, ...sparable].map((call) => ({ call, way })),
-      ...inWorker.map((call) => ({ call, way, inWorker: true })),
+      ...workerApis.map((call) => ({ call, way, inWorker: true })),
     ]);
     const next = refusals[Symbol.iterator]();
     const wrong: string[] = [];
@@ -111,7 +115,7 @@ for (const isPlain of [false, true])
     expect(wrong).toEqual([]);
   });
 
-test('a browser that keeps no data watches, and says to who would join what to allow', async ({
+test('a browser that blocks storage can join as a spectator, and explains what to allow in order to join as a node', async ({
   browser,
   context,
   server,
@@ -134,7 +138,7 @@ test('a browser that keeps no data watches, and says to who would join what to a
   await blocked.close();
 });
 
-test('a phone that wakes up loses a transaction of each database, and nothing else', async ({
+test('a node loses no data when IndexedDB transactions abort, as they do when a phone wakes up', async ({
   launchOptions,
   server,
 }) => {
@@ -142,7 +146,7 @@ test('a phone that wakes up loses a transaction of each database, and nothing el
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
   const context = await browser.newContext({ ...quiet, ...phone, bypassCSP: true });
   const call = 'IDBDatabase.prototype.transaction';
-  // In the worker it is one of the log's writes.
+  // In the worker, the failing transaction is a log write.
   await refuse(context, { call, way: 'once', spared: 12, inWorker: true });
   const address = new URL('/?host=1&name=kim', server.url);
   address.hostname = plainHost;
@@ -173,7 +177,7 @@ test('a phone that wakes up loses a transaction of each database, and nothing el
   await browser.close();
 });
 
-/** When this browser has kept a room last. */
+/** Returns the time at which this browser last stored a room. */
 function savedAtMs(): Promise<number> {
   return new Promise((resolve) => {
     const opening = indexedDB.open('quorate-rooms');
@@ -188,7 +192,7 @@ function savedAtMs(): Promise<number> {
   });
 }
 
-test('a room is kept, though the browser has closed its database', async ({ context, server }) => {
+test('the room is still stored after the browser has closed the database connection', async ({ context, server }) => {
   await context.addInitScript(() => {
     const { open } = IDBFactory.prototype;
     const opened: IDBOpenDBRequest[] = [];

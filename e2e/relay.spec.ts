@@ -6,7 +6,7 @@ import { blockWebSocket } from './support/no-websocket.js';
 import { startServer } from './support/server.js';
 import { agreed, entered, linkedBy, openTab, startRaft } from './support/tabs.js';
 
-test('browsers without WebRTC, with WebCrypto and without, are full nodes by the relay', async ({
+test('browsers without WebRTC work as full nodes through the relay, with or without WebCrypto', async ({
   profile,
   server,
 }) => {
@@ -23,7 +23,7 @@ test('browsers without WebRTC, with WebCrypto and without, are full nodes by the
   await expect(ada.page.locator('.links .relayed')).toHaveCount(3);
 });
 
-test('the relay works by long polling, where a proxy knows no WebSocket @full', async ({
+test('the relay works over long polling when WebSocket is blocked @full', async ({
   context,
   server,
 }) => {
@@ -44,7 +44,7 @@ test('the relay works by long polling, where a proxy knows no WebSocket @full', 
   for (const tab of tabs) expect((await tab.room()).unproven).toEqual([]);
 });
 
-test('a browser without WebRTC says so where the server does not relay @full', async ({ context }) => {
+test("a browser without WebRTC shows an error if the server's relay is off @full", async ({ context }) => {
   await context.addInitScript(withoutWebRtc);
   const server = await startServer(0, '--relay', 'off');
   try {
@@ -55,7 +55,7 @@ test('a browser without WebRTC says so where the server does not relay @full', a
   }
 });
 
-test('a relayed link outlasts a restart of the server and stopped introductions, and ends at once with its tab @full', async ({
+test('a relayed link survives a server restart and stopped signaling, and closes immediately with its tab @full', async ({
   context,
 }) => {
   await context.addInitScript(withoutWebRtc);
@@ -78,7 +78,7 @@ test('a relayed link outlasts a restart of the server and stopped introductions,
 
     const id = await jun.id();
     await jun.page.goto('about:blank');
-    // A link that heard no goodbye would be silent for longer than this waits.
+    // Without a goodbye message, the link would stay silent for longer than this poll waits.
     await expect.poll(async () => (await ada.seen(id))?.presence).toBe('crashed');
   } finally {
     await server.stop();
@@ -90,7 +90,10 @@ type Lie = (packet: Packet, others: { readonly held: Packet[]; readonly third: s
 const flipped = (bytes: Buffer): Buffer =>
   Buffer.from(bytes.map((byte, at) => (at === 20 ? byte ^ 1 : byte)));
 
-/** What the server does to every fifth packet, what the tab then logs, and what its screen says. */
+/**
+ * Each case gives the server's action on every fifth packet, the problem that the tab records and the text
+ * that it shows.
+ */
 const lies: readonly (readonly [deed: string, lie: Lie, problem: string | null, said: string])[] = [
   ['drops', () => [], null, ''],
   ['changes', ({ from, bytes }) => [{ from, bytes: flipped(bytes) }], 'changed', 'has changed what'],
@@ -100,7 +103,7 @@ const lies: readonly (readonly [deed: string, lie: Lie, problem: string | null, 
 ];
 
 for (const [deed, lie, problem, said] of lies) {
-  test(`a server that ${deed} packets of the relay is ${problem === null ? 'a lossy network' : 'not believed, and named'} @full`, async ({
+  test(`a server that ${deed} relayed packets is ${problem === null ? 'treated as a lossy network' : 'detected and reported'} @full`, async ({
     context,
     server,
   }) => {

@@ -19,7 +19,7 @@ import {
 const names = ['ada', 'jun', 'minji'];
 const written = Array.from({ length: 20 }, (_, i) => i);
 
-/** Has every value acknowledged, the last one just before this answers. */
+/** Writes all values and returns as soon as the last one is acknowledged. */
 async function write(tabs: readonly Tab[]): Promise<void> {
   for (const i of written) {
     const tab = nth(tabs, i % tabs.length);
@@ -27,7 +27,7 @@ async function write(tabs: readonly Tab[]): Promise<void> {
   }
 }
 
-/** Opens all addresses anew, and holds what is there against what was. */
+/** Reopens all URLs and checks that the nodes, the run and the written values are the same as before. */
 async function expectBack(
   context: BrowserContext,
   addresses: readonly string[],
@@ -48,7 +48,7 @@ async function expectBack(
 }
 
 for (const protocol of ['raft', 'multi-paxos']) {
-  test(`${protocol}: after the whole browser was killed, the same room and voters come back and nothing acknowledged is lost @full`, async ({
+  test(`${protocol}: the room, its voters and all acknowledged writes survive killing the browser @full`, async ({
     profile,
     server,
   }) => {
@@ -62,7 +62,7 @@ for (const protocol of ['raft', 'multi-paxos']) {
     await expectBack(await profile.context(), addresses, { ids, run });
   });
 
-  test(`${protocol}: on plain http too, even when the server was killed with the browser @full`, async ({
+  test(`${protocol}: on plain HTTP, the room and all acknowledged writes survive killing both the browser and the server @full`, async ({
     profile,
   }) => {
     let server = await startServer();
@@ -84,7 +84,7 @@ for (const protocol of ['raft', 'multi-paxos']) {
   });
 }
 
-test('a host that reloads is the host of the same run @full', async ({ context, server }) => {
+test('the host is still the host of the same run after a reload @full', async ({ context, server }) => {
   const tabs = await openRoom(context, server.url, names);
   await startRaft(tabs);
   const [first, second] = [host(tabs), nth(tabs, 1)];

@@ -8,7 +8,7 @@ import { agreed, host, openRoom, patient } from './support/tabs.js';
 
 const phone = { width: 390, height: 844 };
 
-test('no script imports that of the lab’s worker: Safari’s engine would run it a second time, and no run would begin', () => {
+test("no chunk imports the node worker's entry script, which WebKit would execute twice", () => {
   const folder = path.join(root, 'client/dist/assets');
   const scripts = readdirSync(folder).filter((name) => name.endsWith('.js'));
   const [lab, ...others] = scripts.filter((name) => /^lab-.{8}\.js$/.test(name));
@@ -18,7 +18,7 @@ test('no script imports that of the lab’s worker: Safari’s engine would run 
   ).toEqual([]);
 });
 
-test('Safari’s engine opens a room on a phone’s screen, and is the same node with the same disk after a reload @full', async ({
+test('WebKit opens a room at phone size and is the same node with the same disk after a reload @full', async ({
   server,
 }) => {
   const safari = await startSafari(phone.width, phone.height);
@@ -61,7 +61,7 @@ test('Safari’s engine opens a room on a phone’s screen, and is the same node
   }
 });
 
-test('Safari’s engine, which has no WebRTC here, votes and leads among four tabs of Chromium @full', async ({
+test('a WebKit tab without WebRTC votes and becomes leader in a cluster with four Chromium tabs @full', async ({
   context,
   server,
 }) => {
@@ -82,7 +82,7 @@ test('Safari’s engine, which has no WebRTC here, votes and leads among four ta
     await ada.page.evaluate((given) => window.quorate.start({ protocol: 'raft', options: given }), options);
     await ada.submit({ op: 'put', path: '/a', value: 1 });
 
-    // Two of five are down: nothing is decided, and nobody elected, without its vote.
+    // With two of five voters down, every commit and election needs the WebKit tab's vote.
     const [, jun = '', minji = '', lea = ''] = await Promise.all(tabs.map((tab) => tab.id()));
     const { leader } = await ada.status();
     const down = [...new Set([leader ?? '', minji, lea, jun])].filter((id) => id !== kim).slice(0, 2);

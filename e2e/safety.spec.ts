@@ -6,7 +6,7 @@ import { host, leaderOf, nth, openRoom, patient, type Tab, without } from './sup
 let context: BrowserContext;
 let tabs: Tab[];
 
-/** Timeouts that busy cores keep, too: who leads is to lead on when it lies. */
+/** Timeouts that hold on a busy machine, so that the leader is still the leader when it turns Byzantine. */
 const options = { raft: patient, pbft: { viewTimeoutMs: 10_000 } } as const;
 
 async function start(protocol: 'raft' | 'pbft', names: readonly string[], browser: Browser, url: string) {
@@ -20,7 +20,7 @@ async function start(protocol: 'raft' | 'pbft', names: readonly string[], browse
 
 test.afterEach(() => context.close());
 
-test('nobody lies: every rule of Raft holds while commands run, at every tab @full', async ({
+test('without Byzantine nodes, every tab reports that all Raft invariants hold @full', async ({
   browser,
   server,
 }) => {
@@ -41,7 +41,10 @@ test('nobody lies: every rule of Raft holds while commands run, at every tab @fu
   await expect(panel.getByRole('listitem')).toHaveCount(5);
 });
 
-/** Each of these tabs asks for some writes at once, whatever comes of them: a liar's cluster need not answer. */
+/**
+ * Submits a few concurrent writes from each tab and ignores their results, because a cluster with a Byzantine
+ * node may never respond.
+ */
 async function ask(among: readonly Tab[]): Promise<void> {
   for (const { page } of among)
     await page.evaluate(() => {
@@ -50,7 +53,7 @@ async function ask(among: readonly Tab[]): Promise<void> {
     });
 }
 
-/** Commands go on until each of these tabs shows this about a rule on its Stage. */
+/** Submits commands until each of these tabs shows `finding` in its Safety panel. */
 async function showsEverywhere(among: readonly Tab[], finding: RegExp): Promise<void> {
   for (const { page } of among) await openPanel(page, 'Safety');
   await expect(async () => {
@@ -68,7 +71,7 @@ const lie = (liars: readonly string[], strategy: 'colluding' | 'equivocating') =
     liars.map((node) => ({ node, strategy })),
   );
 
-test('two of four collude under PBFT: at each honest tab agreement is broken, both are proved to lie, and one sees where @full', async ({
+test('when two of four PBFT replicas collude, each correct tab shows the violation, its location and evidence against both @full', async ({
   browser,
   server,
 }) => {
@@ -84,11 +87,11 @@ test('two of four collude under PBFT: at each honest tab agreement is broken, bo
   const { page } = nth(honest, 0);
   const safety = await page.evaluate(() => window.quorate.safety());
   expect([...(safety?.leftOut ?? [])].sort()).toEqual([...liars].sort());
-  // Where they hold different things is marked in the logs, in ink: red would accuse whom the liars deceived.
+  // Diverging slots are marked in the text colour. Red would suggest that the deceived nodes are at fault.
   const apart = page.getByRole('region', { name: 'Sequence numbers' }).locator('.slot.apart').first();
   const ink = await page.evaluate(() => getComputedStyle(document.body).color);
   await expect(apart).toHaveCSS('border-top-color', ink);
-  // It calls, whether or not anybody has opened it.
+  // The violation is visible even if the panel is closed.
   await expect(page.getByRole('button', { name: /rules? broken$/ })).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: 'Show who' }).click({ trial: true });
   const show = page.getByRole('region', { name: 'Safety' }).getByRole('button', { name: /^Show at/ });
@@ -97,7 +100,7 @@ test('two of four collude under PBFT: at each honest tab agreement is broken, bo
   await expect(page.getByRole('button', { name: 'Back to now' }).first()).toBeVisible();
 });
 
-test('a lying leader of Raft breaks its agreement: followers see that reports can’t tell who, and once it is revealed, why @full', async ({
+test('an equivocating Raft leader violates state machine safety, and followers show the cause only once it is revealed @full', async ({
   browser,
   server,
 }) => {

@@ -9,7 +9,10 @@ import { startFirefox } from './support/firefox.js';
 
 type Rooms = { readonly fingerprintOf: typeof fingerprintOf };
 
-/** The same module plays the same room in Node and in browsers. Overlay, protocols and trace take part. */
+/**
+ * The client package. The same module is built from it to simulate rooms, with overlay, protocols and trace,
+ * in Node and in browsers.
+ */
 const root = fileURLToPath(new URL('../client/', import.meta.url));
 const seeds = [3, 18, 27].map((seed) => ({ seed, tabs: 4, steps: 40 }));
 
@@ -40,23 +43,23 @@ test.afterAll(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-/** Plays rooms one after the other; answers with a fingerprint of all that was told in each. */
+/** Simulates a room for each seed in turn, and returns a fingerprint of each room's trace. */
 async function play(given: typeof seeds, rooms?: Rooms): Promise<readonly string[]> {
-  // In a page there is only the module's address.
+  // Inside a page, the module has to be imported by URL.
   const room: Rooms = rooms ?? (await import(`${location.origin}/rooms.mjs`));
   const fingerprints: string[] = [];
   for (const seed of given) fingerprints.push(await room.fingerprintOf(seed));
   return fingerprints;
 }
 
-test('a seed gives the same class to the byte in Node and in Chromium', async ({ page }) => {
+test('a seed produces a byte-identical simulated room in Node and in Chromium', async ({ page }) => {
   await page.goto(`${server.resolvedUrls?.local[0]}rooms.mjs`);
   expect(await page.evaluate(play, seeds)).toEqual(here);
   expect(here.filter((each) => each.endsWith('whole'))).toHaveLength(seeds.length);
 });
 
-// Only Chromium is sure to be there for npm test.
-test('and in Firefox @full', async () => {
+// Tagged @full because `npm test` can only rely on Chromium being installed.
+test('a seed produces a byte-identical simulated room in Node and in Firefox @full', async () => {
   const browser = await startFirefox();
   try {
     const page = await browser.newPage();

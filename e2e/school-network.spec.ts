@@ -3,9 +3,9 @@ import { test } from './support/live.js';
 import { canMakeNamespaces, Namespaces } from './support/namespaces.js';
 import { meshed, openTab } from './support/tabs.js';
 
-// Only root can make a network of its own.
+// Network namespaces need root.
 if (canMakeNamespaces()) {
-  test('tabs of two machines find each other where the network filters multicast @full', async ({
+  test('tabs on two machines connect when the network filters multicast @full', async ({
     server,
     launchOptions,
   }) => {
@@ -14,7 +14,7 @@ if (canMakeNamespaces()) {
     const browsers = await Promise.all([0, 1].map((index) => browserIn(namespaces, index, launchOptions)));
     try {
       const [teacher, student] = browsers.map(({ context }) => context);
-      if (teacher === undefined || student === undefined) throw new Error('two browsers were started');
+      if (teacher === undefined || student === undefined) throw new Error('Expected two browsers.');
       const origin = `http://${namespaces.address}:${server.port}`;
       const first = await openTab(teacher, `${origin}/?host=1&name=ada`);
       const second = await openTab(student, `${origin}/?room=${await first.code()}&name=jun`);

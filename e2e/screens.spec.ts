@@ -5,14 +5,17 @@ import { soloClass } from './support/solo.js';
 
 const open = soloClass();
 
-/** Smaller text on a laptop is read by nobody who sits beside it, px. */
+/** Minimum font size in pixels. Smaller text cannot be read by a person sitting next to the laptop. */
 const smallestPx = 13;
-/** Parts of the wall's height: what the last row needs, and anything at all. */
+/**
+ * Minimum font sizes as fractions of the projector's height: one for the headline, which the last row must
+ * read, and one for all other text.
+ */
 const lastRow = 1 / 24;
 const anything = 1 / 32;
 const wordsMax = 25;
 
-/** Visible text below a size, each once with its size. */
+/** Returns the distinct visible texts that are smaller than `leastPx`, with their sizes. */
 function smallText(page: Page, leastPx: number): Promise<readonly string[]> {
   return page.evaluate((least) => {
     const found = new Set<string>();
@@ -20,17 +23,17 @@ function smallText(page: Page, leastPx: number): Promise<readonly string[]> {
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
       const element = node.parentElement;
       const text = node.textContent?.trim() ?? '';
-      // A tick is a drawing.
+      // Symbols such as a tick count as graphics.
       if (
         element === null ||
         !/[\p{L}\p{N}]/u.test(text) ||
         !element.checkVisibility({ visibilityProperty: true })
       )
         continue;
-      // What only screen readers meet has no size.
+      // Text for screen readers has no visible size.
       const { width, height } = element.getBoundingClientRect();
       if (width <= 1 || height <= 1 || element.closest('.unseen, [hidden]') !== null) continue;
-      // An SVG may be drawn larger or smaller than it is written.
+      // An SVG may be rendered at a different scale than its font size suggests.
       const scale = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : 1;
       const px = Math.round(Number.parseFloat(getComputedStyle(element).fontSize) * scale * 10) / 10;
       if (px < least) found.add(`${text.slice(0, 40)}: ${px} px`);
@@ -47,11 +50,14 @@ async function faultsOf(page: Page, seat: Seat): Promise<readonly string[]> {
       nodes.map(({ html, failureSummary }) => `${id}: ${html.slice(0, 160)} ${failureSummary}`),
     );
   const height = page.viewportSize()?.height ?? 0;
-  const small = await smallText(page, seat === 'wall' ? height * anything : smallestPx);
+  const small = await smallText(page, seat === 'projector' ? height * anything : smallestPx);
   return [...serious, ...small];
 }
 
-/** What is wrong with a case, on every screen that shows it, or on one of each kind. */
+/**
+ * Returns the accessibility and legibility problems of a demo case. Checks every size and theme if
+ * `isThorough`, and otherwise one screen per role.
+ */
 async function faultsIn(page: Page, name: string, isThorough: boolean): Promise<readonly string[]> {
   const faults = new Set<string>();
   for (const seat of Object.keys(seats) as Seat[]) {
@@ -61,25 +67,25 @@ async function faultsIn(page: Page, name: string, isThorough: boolean): Promise<
       for (let theme = 0; theme < (isThorough ? 2 : 1); theme++) {
         for (const fault of await faultsOf(page, seat))
           faults.add(`${name}, ${seat} ${size.width}: ${fault}`);
-        // The other theme, and back.
+        // Toggle the theme.
         await page.keyboard.press('t');
       }
     }
     const heading = page.locator('.wall h1');
-    if (seat !== 'wall' || (await heading.count()) === 0) continue;
+    if (seat !== 'projector' || (await heading.count()) === 0) continue;
     const px = await heading.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
-    if (px < seats.wall.sizes[0].height * lastRow) faults.add(`${name}: the headline has ${px} px`);
+    if (px < seats.projector.sizes[0].height * lastRow) faults.add(`${name}: the headline is only ${px} px`);
     const words = (await page.locator('.headline-words').innerText()).split(/\s+/);
     if (words.length > wordsMax) faults.add(`${name}: ${words.length} words: ${words.join(' ')}`);
   }
   return [...faults];
 }
 
-test('two leaders can be read by everybody, from a phone to the last row', async ({ page }) => {
+test('the case with two leaders is accessible and legible on a phone, a laptop and the projector', async ({ page }) => {
   expect(await faultsIn(page, 'two-lead', false)).toEqual([]);
 });
 
-test('every case can be read by everybody, in all sizes and both themes @full', async ({ page }) => {
+test('every demo case is accessible and legible at all sizes and in both themes @full', async ({ page }) => {
   test.setTimeout(0);
   await open(page, 'page=front');
   const faults: string[] = [];

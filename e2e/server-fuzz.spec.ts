@@ -79,7 +79,7 @@ for (const [serverArgs, rounds, tag] of [
   });
 }
 
-test('a class commits, reloads and joins while the server is fuzzed @full', async ({
+test('a room keeps committing while tabs reload and join and the server is fuzzed @full', async ({
   target,
   fuzzer,
   context,
@@ -127,7 +127,7 @@ test('a class commits, reloads and joins while the server is fuzzed @full', asyn
     isOver = true;
   };
   await Promise.all([fuzzer.run(() => isOver), commit(), churn()].map((activity) => activity.finally(stop)));
-  process.stdout.write(`The class: ${JSON.stringify(totals)}\n`);
+  process.stdout.write(`Room activity: ${JSON.stringify(totals)}\n`);
 
   expect(target.errors).toEqual([]);
   expect(missingKinds(fuzzer)).toEqual([]);

@@ -126,7 +126,7 @@ test('an unreadable disk is reported, and its tab can join as a new node', async
   ]);
   const newId = await (await entered(page)).id();
   expect(newId).not.toBe(id);
-  await expect.poll(() => host.seen(newId)).toMatchObject({ presence: 'here', lab: 'idle' });
+  await expect.poll(() => host.seen(newId)).toMatchObject({ presence: 'here', nodeState: 'idle' });
   await expect(page.getByRole('alert')).toHaveCount(0);
   await hostContext.close();
 });

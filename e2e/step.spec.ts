@@ -6,7 +6,7 @@ let context: BrowserContext;
 let tabs: Tab[];
 let leader: Tab;
 
-// One room serves them all: each test leaves it calm.
+// All tests share one room. Each test clears its faults afterwards.
 test.beforeAll(async ({ browser, server }) => {
   context = await browser.newContext(quiet);
   tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
@@ -27,7 +27,7 @@ test.afterEach(async () => {
   await agreed(tabs);
 });
 
-/** Messages that wait at a node, as the host's tab was told: in the order in which they came. */
+/** Returns the undelivered messages of a kind at a node, in arrival order, according to the host's trace. */
 function waiting(node: string, kind: string): Promise<string[]> {
   return host(tabs).page.evaluate(
     ([id, wanted]) => {
@@ -47,9 +47,9 @@ const step = (next: unknown) =>
   host(tabs).page.evaluate((text) => window.quorate.step(JSON.parse(text)), JSON.stringify(next));
 const codeOfStep = (tab: Tab, next: unknown) => tab.codeOf(`quorate.step(${JSON.stringify(next)})`);
 
-test('one timer fires and one message is delivered: that happens, and nothing else', async () => {
+test('step() fires exactly one timer or delivers exactly one message', async () => {
   const [stands, other] = without(tabs, leader);
-  if (stands === undefined || other === undefined) throw new Error('three tabs are there');
+  if (stands === undefined || other === undefined) throw new Error('Expected three tabs.');
   const [node, at] = [await stands.id(), await other.id()];
   await step({ node, fire: 'election' });
   await stands.page.waitForFunction(() => window.quorate.status().role === 'pre-candidate');
@@ -58,14 +58,14 @@ test('one timer fires and one message is delivered: that happens, and nothing el
   const [message] = await waiting(at, 'RequestPreVote');
   await step({ node: at, deliver: message });
   await expect.poll(() => waiting(at, 'RequestPreVote')).toEqual([]);
-  // Its answer waits in turn; the leader has heard nothing of all this.
+  // The response is now pending too, and the leader has not received anything.
   await expect.poll(() => waiting(node, 'RequestPreVoteResponse')).toHaveLength(1);
   expect(await waiting(await leader.id(), 'RequestPreVote')).toHaveLength(1);
   expect((await leader.status()).role).toBe('leader');
   expect(await codeOfStep(host(tabs), { node: at, deliver: message })).toBe('nothing-waits');
 });
 
-test('it runs on to the next commit, and pauses again; resumed, nothing is lost', async () => {
+test('step() runs until the next commit and pauses again, and no command is lost after resuming', async () => {
   const student = nth(tabs, 1);
   const { commitIndex } = await leader.status();
   const commands = [1, 2, 3].map((value) => student.submit({ op: 'put', path: '/step', value }));
@@ -76,7 +76,7 @@ test('it runs on to the next commit, and pauses again; resumed, nothing is lost'
   for (const command of commands) expect(await command).toMatchObject({ ok: true });
 });
 
-test('only the host steps, only while the lab is paused, and only what waits', async () => {
+test('step() is rejected for guests, while the run is not paused, and for events that are not pending', async () => {
   const [first, student] = [host(tabs), nth(tabs, 1)];
   const node = await student.id();
   expect(await codeOfStep(student, { until: 'vote' })).toBe('not-host');
@@ -87,15 +87,15 @@ test('only the host steps, only while the lab is paused, and only what waits', a
   expect(await codeOfStep(first, { node, fire: 'election' })).toBe('not-paused');
 });
 
-test('on the Stage a click on a timer that waits lets it fire @full', async () => {
+test('clicking a pending timer in the cluster view fires it @full', async () => {
   const { page } = host(tabs);
   const [stands] = without(tabs, leader);
-  if (stands === undefined) throw new Error('three tabs are there');
+  if (stands === undefined) throw new Error('Expected three tabs.');
   await page.getByRole('button', { name: 'Stage', exact: true }).click();
   await page.locator(`g[data-node='${await stands.id()}'] .fill`).click();
   await page.getByTitle('Let the election fire now').click();
   await stands.page.waitForFunction(() => window.quorate.status().role === 'pre-candidate');
-  // Nobody has proposed anything: it goes on until somebody pauses.
+  // No command has been submitted, so the run continues until it is paused by hand.
   const stopWhen = page.getByRole('combobox', { name: 'Stop when' });
   await stopWhen.selectOption('commit');
   await expect(stopWhen).toHaveValue('commit');

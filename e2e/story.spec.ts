@@ -3,7 +3,7 @@ import { soloClass } from './support/solo.js';
 
 const open = soloClass();
 
-test('a headline says who leads and who has crashed, and each moment can be gone back to @full', async ({
+test('the headline names the leader and crashed nodes, and the timeline can go back to each event @full', async ({
   page,
 }) => {
   await open(page, 'slow=10&commands=0');
@@ -18,7 +18,7 @@ test('a headline says who leads and who has crashed, and each moment can be gone
   await expect(headline).toHaveText(leads);
   await page.keyboard.press('b');
   await expect(headline).toHaveText('Ada has crashed, and nobody leads.');
-  // As it was then: nobody has the crown, and nothing can be done there. The lab waits meanwhile.
+  // The past is shown without a leader and is read-only. The run is paused in the meantime.
   await expect(page.locator('.disc.leader')).toHaveCount(0);
   await expect(page.getByRole('button', { name: /^Crash the leader/ })).toHaveAttribute(
     'aria-disabled',
@@ -34,7 +34,7 @@ test('a headline says who leads and who has crashed, and each moment can be gone
   await expect(headline).toHaveText(leads);
 });
 
-test('where a cut parts the nodes, each side says what it can do, and what was written forks', async ({
+test('during a partition, each side shows whether it has a quorum, and the history shows the diverging writes', async ({
   page,
 }) => {
   await open(page, 'slow=5&commands=0&tabs=9&voters=5');
@@ -52,7 +52,7 @@ test('where a cut parts the nodes, each side says what it can do, and what was w
       },
       [tab, value] as const,
     );
-  // All stands still, so that each side can say a word, and again wherever that raises a question.
+  // The run pauses so that each side can submit a value, and again whenever a poll becomes available.
   const resume = page.getByRole('button', { name: /^Resume/ });
   await say(0, 'pizza');
   await resume.click();
@@ -69,7 +69,7 @@ test('where a cut parts the nodes, each side says what it can do, and what was w
   await expect(branches).toHaveCount(0);
 });
 
-test('a vote is split by one press: two ask in the same term, and the class is asked who wins @full', async ({
+test('one button causes a split vote and offers a poll on the winner @full', async ({
   page,
 }) => {
   await open(page, 'tabs=5&slow=20&commands=0');
@@ -82,7 +82,7 @@ test('a vote is split by one press: two ask in the same term, and the class is a
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/ and .* ask for votes\.$/);
 });
 
-test('the wall tells the story, and has nothing to press; a key turns the host’s tab into it', async ({
+test("the projector view shows the headline without controls, and a key toggles it in the host's tab", async ({
   page,
 }) => {
   await open(page, 'watch=1');
@@ -98,7 +98,7 @@ test('the wall tells the story, and has nothing to press; a key turns the host�
   await expect(page.getByRole('button', { name: /^Pause/ })).toBeVisible();
 });
 
-test('the wall says the pace, and that the lab stands still', async ({ page }) => {
+test('the projector view shows the speed and whether the run is paused', async ({ page }) => {
   await open(page, 'slow=20&watch=1');
   await expect(page.getByText('20× slower')).toBeVisible();
   await page.evaluate(() => window.solo.lesson.host.quorate.pause());

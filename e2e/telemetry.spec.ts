@@ -2,7 +2,10 @@ import { type BrowserContext, expect } from '@playwright/test';
 import { test } from './support/live.js';
 import { host, nth, openRoom, openTab, startRaft, type Tab, without } from './support/tabs.js';
 
-/** Of each of these nodes: the numbers of its reports as this tab was told them, in its order, without those that follow. */
+/**
+ * Returns, for each node, the sequence numbers of the reports that this tab has received in the current run,
+ * in order of receipt.
+ */
 function reportsAt(tab: Tab, nodes: readonly string[]): Promise<number[][]> {
   return tab.page.evaluate(
     (ids) =>
@@ -20,7 +23,7 @@ async function openWatcher(context: BrowserContext, origin: string, room: Tab): 
   return openTab(context, `${origin}/?room=${await room.code()}&watch=1`);
 }
 
-test('who comes late is told what can prove a broken rule from the beginning, in order, also of a tab that has gone @full', async ({
+test('a late spectator receives all invariant reports in order, including those of a closed tab @full', async ({
   context,
   server,
 }) => {

@@ -5,14 +5,14 @@ import { nth, openRoom, patient, startRun } from './support/tabs.js';
 const timeouts = { raft: patient, 'multi-paxos': patient, zab: {}, pbft: {} } as const;
 
 for (const [protocol, options] of Object.entries(timeouts))
-  test(`${protocol}: who has the chalk closes the tab, and the next one has it, with a higher number @full`, async ({
+  test(`${protocol}: when the lock holder closes its tab, the next waiter gets the lock with a higher fencing token @full`, async ({
     context,
     server,
   }) => {
     const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
     await startRun(tabs, protocol, options);
     const [{ page: stage }, holder, next] = [nth(tabs, 0), nth(tabs, 2), nth(tabs, 3)];
-    // The screen that all look at has no place of its own.
+    // The shared screen only observes and does not join the queue.
     await stage.getByRole('button', { name: 'Stage', exact: true }).click();
     await stage.getByRole('button', { name: 'Together', exact: true }).click();
     for (const { page } of [holder, next]) {

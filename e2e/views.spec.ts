@@ -6,7 +6,7 @@ import { soloClass } from './support/solo.js';
 import { openNode } from './support/stage.js';
 
 const open = soloClass();
-// They take as long as all other tests of one page together.
+// These tests take as long as all other single-page tests together.
 test.describe.configure({ mode: 'parallel' });
 
 async function expectNoSidewaysScroll(page: Page): Promise<void> {
@@ -14,7 +14,7 @@ async function expectNoSidewaysScroll(page: Page): Promise<void> {
   expect(over).toBeLessThanOrEqual(0);
 }
 
-test('the Stage shows the leader, tells a crash, and calm ends it', async ({ page }) => {
+test('the cluster view shows the leader, a crash, and the recovery after faults are cleared', async ({ page }) => {
   await open(page, 'slow=10');
   const table = page.getByRole('table', { name: 'Cluster as a table' });
   await expect(table.getByRole('row', { name: /^Ada leader/ })).toBeAttached();
@@ -30,7 +30,7 @@ test('the Stage shows the leader, tells a crash, and calm ends it', async ({ pag
   await expect(table.getByRole('row', { name: /^Ada .*follower/ })).toBeAttached();
 });
 
-test('an overlay shows its links, whom the chosen node knows in reserve, and how a broadcast went @full', async ({
+test("the gossip overlay shows its links, the selected node's passive view and a broadcast's redundancy @full", async ({
   page,
 }) => {
   await open(page, 'protocol=gossip&tabs=9');
@@ -42,7 +42,7 @@ test('an overlay shows its links, whom the chosen node knows in reserve, and how
   for (const name of ['Ada', 'Jun']) {
     await page.getByRole('button', { name: new RegExp(`^${name}, `) }).press('Enter');
     await expect(legend.getByText(`passive view of ${name}`)).toBeVisible();
-    // It changes now and then.
+    // Retry, because the passive view changes from time to time.
     await expect(async () => {
       const known = (await inReserve.innerText()).split(', ');
       expect(await page.locator('.ring .passive-view circle').count()).toBe(known.length);
@@ -53,7 +53,7 @@ test('an overlay shows its links, whom the chosen node knows in reserve, and how
   expect(redundancy).toBe(String(Math.round((Number(copies) / 8 - 1) * 100) / 100));
 });
 
-test('a cut is listed with the messages it touched, and ended from the list', async ({ page }) => {
+test('a cut is listed with the number of affected messages and can be removed from the list', async ({ page }) => {
   await open(page, 'slow=5');
   await openNode(page, 'Ada');
   await page.getByRole('button', { name: 'Cut off', exact: true }).click();
@@ -63,7 +63,7 @@ test('a cut is listed with the messages it touched, and ended from the list', as
   await expect(page.getByText('Cut: Ada ↔ all')).toBeHidden();
 });
 
-test('a command goes through the box, a mistake is explained', async ({ page }) => {
+test('the command box submits a command and explains a syntax error', async ({ page }) => {
   await open(page, 'slow=5');
   await page.keyboard.press('c');
   await page.keyboard.type('put /class/a 42');
@@ -74,7 +74,7 @@ test('a command goes through the box, a mistake is explained', async ({ page }) 
   await expect(page.getByRole('alert')).toHaveText(/put needs a value/);
 });
 
-test('the keys pause, change nodes, language and theme', async ({ page }) => {
+test('keyboard shortcuts pause the run and change the selected node, the language and the theme', async ({ page }) => {
   await open(page, 'slow=5');
   await page.keyboard.press(' ');
   await expect(page.getByRole('button', { name: /Resume/ })).toBeVisible();
@@ -98,20 +98,20 @@ test('the keys pause, change nodes, language and theme', async ({ page }) => {
       { key, ctrlKey },
     );
   expect(await isLeft('l', true)).toBe(true);
-  // What a Mac says of the same key under Korean input.
+  // macOS reports this character for the same key when Korean input is active.
   expect(await isLeft('ㅣ', false)).toBe(false);
   await expect(page.getByRole('heading', { name: 'Cluster' })).toBeVisible();
 });
 
-test('space pauses after a click, presses what Tab has reached, and is written into a text field', async ({
+test('Space pauses after a click, activates a button focused with Tab, and types into a text field', async ({
   page,
 }) => {
-  // A busy machine must have time to stop before somebody is elected.
+  // Slow motion gives a busy machine time to pause before a new leader is elected.
   await open(page, 'slow=10');
   const pause = page.getByRole('button', { name: /Pause/ });
   const resume = page.getByRole('button', { name: /Resume/ });
   await page.getByRole('button', { name: 'Crash the leader' }).click();
-  // It stops by itself, once the last messages of the dead have landed.
+  // The run pauses automatically once the crashed node's last messages have arrived.
   await expect(resume).toBeVisible();
   await page.keyboard.press(' ');
   await expect(pause).toBeVisible();
@@ -128,10 +128,10 @@ test('space pauses after a click, presses what Tab has reached, and is written i
   await expect(pause).toBeVisible();
   await expect(jun).toHaveAttribute('aria-pressed', 'true');
 
-  // A dialog that closes gives the focus back to the button that opened it.
+  // Closing a dialog returns the focus to the button that opened it.
   await page.getByTitle('Show the code').click();
   await expect(page.getByRole('dialog')).toBeVisible();
-  // In a hurry: the page need not have heard yet that it is closed.
+  // Press both keys at once, so that the page may not have handled the dialog's close event yet.
   await Promise.all([page.keyboard.press('Escape'), page.keyboard.press(' ')]);
   await expect(resume).toBeVisible();
   await expect(page.getByRole('dialog')).toBeHidden();
@@ -146,7 +146,7 @@ test('space pauses after a click, presses what Tab has reached, and is written i
   expect(await page.evaluate(() => window.quorate.status().paused)).toBe(true);
 });
 
-/** How often the lab of this tab was paused. */
+/** Counts how often this tab's node has been paused. */
 function pauses(page: Page): Promise<number> {
   return page.evaluate(() => {
     const { quorate } = window;
@@ -156,7 +156,7 @@ function pauses(page: Page): Promise<number> {
   });
 }
 
-test('a key that is held acts once, but for the arrows @full', async ({ page }) => {
+test('a held key triggers its shortcut only once, except for the arrow keys @full', async ({ page }) => {
   await open(page, 'slow=5');
   const hold = async (key: string): Promise<void> => {
     for (let i = 0; i < 4; i += 1) await page.keyboard.down(key);
@@ -178,7 +178,7 @@ test('a key that is held acts once, but for the arrows @full', async ({ page }) 
   await expect(page.locator('#command')).toHaveValue('');
 });
 
-test('no key acts behind a dialog, but the one that opened it closes it', async ({ page }) => {
+test('shortcuts are disabled while a dialog is open, except for the one that closes it', async ({ page }) => {
   await open(page, 'slow=5');
   await page.keyboard.press('?');
   const dialog = page.getByRole('dialog');
@@ -196,7 +196,7 @@ test('no key acts behind a dialog, but the one that opened it closes it', async 
   expect(await pauses(page)).toBe(0);
 });
 
-test('who is not the host sees why buttons are off, and may crash their own node', async ({ page }) => {
+test('a guest sees why buttons are disabled and can crash their own node', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, 'host=0&slow=5');
   await expect(page.getByRole('heading', { name: 'You are a follower' })).toBeVisible();
@@ -208,7 +208,7 @@ test('who is not the host sees why buttons are off, and may crash their own node
   await expect(page.getByRole('heading', { name: 'You are a follower' })).toBeVisible();
 });
 
-test('the command box and the buttons stand still while messages come and go @full', async ({ page }) => {
+test('the command box and the buttons do not move while messages are in flight @full', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, 'slow=5');
   await page.keyboard.press('c');
@@ -247,7 +247,7 @@ test('the command box and the buttons stand still while messages come and go @fu
   ).toBeInViewport({ ratio: 1 });
 });
 
-test('who has crashed is told so, and the room goes on in the bar', async ({ page }) => {
+test("a crashed node's screen says so, and the top bar still shows the room", async ({ page }) => {
   await open(page, 'slow=5#mine');
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
   await expect(page.getByRole('heading', { name: 'You have crashed' })).toBeVisible();
@@ -256,7 +256,7 @@ test('who has crashed is told so, and the room goes on in the bar', async ({ pag
   await expect(page.getByRole('button', { name: /Pause/ })).toBeVisible();
 });
 
-test('a phone without a vote sees who votes, says a word by one press, and reads what became of it', async ({
+test("a non-voter's phone shows the voters, submits a value with one tap and shows the result", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -285,7 +285,7 @@ test('a phone without a vote sees who votes, says a word by one press, and reads
   await expect(page.getByRole('button', { name: 'bulgogi' })).toBeHidden();
 });
 
-test('who loses the chalk is told which number is gone @full', async ({ page }) => {
+test('a tab that loses the lock is shown which fencing token has expired @full', async ({ page }) => {
   await open(page, 'tabs=3#mine');
   await page.getByRole('button', { name: 'I want the chalk' }).click();
   const held = page.getByText(/You have the chalk/);
@@ -295,7 +295,7 @@ test('who loses the chalk is told which number is gone @full', async ({ page }) 
   await expect(page.getByText(`This tab was away. Number ${number} is not yours any more.`)).toBeVisible();
 });
 
-test('Repair all names the tabs that are closed, which it can’t bring back @full', async ({ page }) => {
+test('the button that clears faults lists the closed tabs that it cannot restart @full', async ({ page }) => {
   await open(page, 'slow=5&closed=2');
   const calm = page.getByRole('button', { name: 'Repair all' });
   await expect(calm).toHaveAttribute('title', /Gone: Tomás, Lea/);
@@ -303,7 +303,7 @@ test('Repair all names the tabs that are closed, which it can’t bring back @fu
   await expect(page.getByRole('complementary').getByText(/Gone: Tomás, Lea/)).toBeVisible();
 });
 
-test('a voter who has gone is replaced by one press @full', async ({ page }) => {
+test('one button replaces a voter whose tab has closed @full', async ({ page }) => {
   await open(page, 'tabs=5&voters=3&closed=1&slow=5&commands=0');
   await page.getByRole('button', { name: 'Who votes' }).click();
   await page.getByRole('button', { name: /^Replace .* by Tomás$/ }).click();
@@ -311,7 +311,7 @@ test('a voter who has gone is replaced by one press @full', async ({ page }) => 
   await expect(page.getByRole('button', { name: /^Replace/ })).toHaveCount(0);
 });
 
-test('the host is gone: everybody reads it, and who has its name reads why, and how to go on @full', async ({
+test("guests see that the host is gone, and a guest with the host's name sees why and what to do @full", async ({
   page,
 }) => {
   await open(page, 'page=lobby&host=0');
@@ -331,7 +331,7 @@ test('the host is gone: everybody reads it, and who has its name reads why, and 
   await expect(page.getByRole('button', { name: 'Open a new room' })).toBeVisible();
 });
 
-test('Slow and Drop are pressed to begin and pressed again to end', async ({ page }) => {
+test('the buttons for delay and link faults toggle their fault', async ({ page }) => {
   await open(page, 'slow=5');
   await openNode(page, 'Ada');
   const slow = page.getByRole('button', { name: 'Slow 120 ms' });
@@ -349,7 +349,7 @@ test('Slow and Drop are pressed to begin and pressed again to end', async ({ pag
   await expect(page.locator('.fault-mark')).toHaveCount(1);
 });
 
-test('how each liar lies can be read whole beside its disc, in both languages @full', async ({ page }) => {
+test("each Byzantine strategy's name is shown in full beside its node, in both languages @full", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, 'page=lobby&tabs=4');
   await page.evaluate(async () => {
@@ -367,7 +367,7 @@ test('how each liar lies can be read whole beside its disc, in both languages @f
       await Promise.all(quorate.status().voters.map(lie));
     }, strategy);
     for (const names of [liesEn.strategies, liesKo.strategies]) {
-      // Its words may stand on several lines.
+      // The label may wrap onto several lines.
       const words = new RegExp(names[strategy].name.replaceAll(' ', ' ?'));
       await expect(page.locator('.ring .lying .label').filter({ hasText: words })).toHaveCount(4);
       await page.keyboard.press('l');
@@ -379,17 +379,17 @@ for (const [width, height, tag] of [
   [390, 844, ''],
   [1440, 900, ' @full'],
 ] as const) {
-  test(`the ways to lie come into view when they open at ${width} by ${height}${tag}`, async ({ page }) => {
+  test(`the list of Byzantine strategies scrolls into view when opened at ${width} by ${height}${tag}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await open(page, 'slow=5#mine');
-    // With its first entry the log above grows.
+    // Wait for the first log entry, which makes the log above the list grow.
     await expect(page.getByRole('region', { name: 'My log' }).getByRole('listitem').first()).toBeVisible();
     await page.getByRole('button', { name: 'Lie…' }).click();
     await expect(page.getByRole('button', { name: 'Reveal' })).toBeInViewport({ ratio: 1 });
   });
 }
 
-test('a panel at the edge moves nothing, is remembered, and closes by its button, by Escape and by its own @full', async ({
+test('a side panel does not shift the layout, stays open after a reload, and closes by toggle, Escape or Close @full', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -418,7 +418,7 @@ test('a panel at the edge moves nothing, is remembered, and closes by its button
   await expect(rules).toBeHidden();
 });
 
-test('an entry is followed by its number, and says the command of this tab @full', async ({ page }) => {
+test('following a log entry by its index shows the command that this tab submitted @full', async ({ page }) => {
   await open(page, 'slow=5&commands=0');
   await page.keyboard.press('c');
   await page.keyboard.type('put /class/a 42');
@@ -433,7 +433,7 @@ test('an entry is followed by its number, and says the command of this tab @full
   );
 });
 
-test('the pace goes one named step a key', async ({ page }) => {
+test('each arrow key press moves the speed slider by one named step', async ({ page }) => {
   await open(page, 'slow=20');
   const slider = page.getByRole('slider', { name: 'Pace' });
   await slider.focus();
@@ -446,7 +446,7 @@ test('the pace goes one named step a key', async ({ page }) => {
   await expect.poll(() => page.evaluate(() => window.quorate.status().pace)).toBe(1);
 });
 
-test('the lobby starts what it shows, with the voters chosen', async ({ page }) => {
+test('the lobby starts the selected protocol with the selected voters', async ({ page }) => {
   await open(page, 'page=lobby&tabs=6');
   await expect(page.getByText('survives 2 crashes')).toBeVisible();
   await page.getByRole('checkbox', { name: 'Lea votes' }).uncheck();
@@ -459,7 +459,7 @@ test('the lobby starts what it shows, with the voters chosen', async ({ page }) 
   await expect(page.getByText('Raft 3 voters')).toBeVisible();
 });
 
-test('the front page takes a pasted link and Enter, and says what is missing', async ({ page }) => {
+test('the home page says what is missing, and joins with a pasted link and Enter', async ({ page }) => {
   await open(page, 'page=front');
   await expect(page.getByText('Write the code first.').first()).toBeVisible();
   await page.getByLabel('Code or link').fill('http://192.168.1.20:3000/?room=maple-otter-42');
@@ -468,7 +468,7 @@ test('the front page takes a pasted link and Enter, and says what is missing', a
   await expect(page.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
 });
 
-test('"Where am I?" flashes the disc on the Stage', async ({ page }) => {
+test('"Where am I?" highlights the tab\'s own node in the cluster view', async ({ page }) => {
   await open(page, 'host=0&slow=5#mine');
   await page.getByRole('button', { name: 'Where am I?' }).click();
   await page.keyboard.press('2');
@@ -497,7 +497,7 @@ for (const [width, height, tag] of [
   });
 }
 
-test('the Stage fits a laptop: it does not scroll at all', async ({ page }) => {
+test('the cluster view fits a laptop screen without scrolling', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, 'slow=40&tabs=9');
   await expect(page.getByRole('button', { name: 'Messages' })).toBeInViewport({ ratio: 1 });
@@ -506,11 +506,11 @@ test('the Stage fits a laptop: it does not scroll at all', async ({ page }) => {
   ).toBeLessThanOrEqual(0);
 });
 
-test('who has the page translated all the same is told that its words stand still @full', async ({
+test('shows a warning when the browser translates the page, because translated text stops updating @full', async ({
   page,
 }) => {
   await open(page, 'slow=5');
-  // As Chrome does it, from the menu of the page.
+  // Modify the DOM in the same way as Chrome's page translation.
   await page.evaluate(() => {
     for (const element of document.querySelectorAll('#app strong, #app p, #app button')) {
       for (const text of [...element.childNodes].filter((node) => node instanceof Text)) {

@@ -3,10 +3,10 @@ import { test } from './support/live.js';
 import { openPanel } from './support/stage.js';
 import { host, nth, openRoom, startRun, without } from './support/tabs.js';
 
-/** Slow machines are no leaders that have gone. */
+/** Timeouts long enough that a slow machine is not mistaken for a failed leader. */
 const patient = { tickMs: 100, syncLimit: 20, initLimit: 100 };
 
-test('a leader of ZAB that tells two stories: rules break, and two of the others tell what each was told @full', async ({
+test("an equivocating ZAB leader violates agreement, and the followers' claims reveal the equivocation @full", async ({
   context,
   server,
 }) => {

@@ -5,7 +5,8 @@ import { root, ToolError } from '../process.mjs';
 /** @typedef {import('./mutants.mjs').RoomMutant} RoomMutant */
 
 /**
- * Bundles the rooms' swarm for Node, with the production code that it runs, as it is or with a rule broken.
+ * Bundles the room simulation and the production code that it runs for Node, optionally with a mutant
+ * applied.
  * @param {RoomMutant | null} mutant
  * @returns {Promise<string>} the bundle's path
  */
@@ -19,9 +20,9 @@ export async function bundleRooms(mutant) {
 }
 
 /**
- * Bundles a part of the client for Node.
+ * Bundles part of the client for Node.
  * @param {string} entry within `client/src`
- * @param {string} name a folder of its own
+ * @param {string} name the output folder within `.cache`
  * @param {(code: string, id: string) => string | null} transform
  * @returns {Promise<string>} the bundle's path
  */
@@ -53,6 +54,6 @@ export async function bundleForNode(entry, name, transform = () => null) {
 export function applyMutant(code, { name, find, replace }) {
   const parts = code.split(find);
   if (parts.length !== 2)
-    throw new ToolError(`${name}: its text stands ${parts.length - 1} times in the source`);
+    throw new ToolError(`${name}: its find text occurs ${parts.length - 1} times in the source, but must occur once`);
   return parts.join(replace);
 }

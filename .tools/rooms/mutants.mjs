@@ -1,6 +1,6 @@
 /**
- * A rule of rooms, broken on purpose: `find` stands once in `client/src/FILE.ts`, and `replace` takes its place. The swarm must find
- * it within so many seeds, by one of these rules.
+ * A deliberate bug in the room code. `find` occurs once in `client/src/FILE.ts` and is replaced by `replace`.
+ * The simulation must detect the bug within `seedsMax` seeds, by one of the invariants in `foundBy`.
  * @typedef {{ readonly name: string, readonly breaks: string, readonly file: string, readonly find: string, readonly replace: string, readonly seedsMax: number, readonly foundBy: readonly string[] }} RoomMutant
  */
 
@@ -8,7 +8,7 @@
 export const mutants = [
   {
     name: 'students-drive-the-lab',
-    breaks: 'A student drives the lab only where students may do everything.',
+    breaks: 'A student controls the run only if students have full permissions.',
     file: 'room/document/rights',
     find: "roleOf(version, node) !== 'student' || version.document.students === 'everything'",
     replace: "version.document.students !== 'nothing'",
@@ -26,7 +26,7 @@ export const mutants = [
   },
   {
     name: 'own-node-always',
-    breaks: 'Where students may do nothing, they crash not even their own node.',
+    breaks: 'Students without permissions cannot crash even their own node.',
     file: 'room/document/rights',
     find: "return version.document.students === 'nothing' ? 'not-allowed' : null;",
     replace: 'return null;',
@@ -35,7 +35,7 @@ export const mutants = [
   },
   {
     name: 'own-node-never',
-    breaks: 'Students crash their own node unless the host allows them nothing.',
+    breaks: 'Students can crash their own node unless the host has removed all their permissions.',
     file: 'room/document/rights',
     find: "return version.document.students === 'nothing' ? 'not-allowed' : null;",
     replace: "return 'not-allowed';",
@@ -44,7 +44,7 @@ export const mutants = [
   },
   {
     name: 'obey-without-looking',
-    breaks: 'The tab that carries out an order looks once more at who gives it.',
+    breaks: "The tab that executes a remote command checks the sender's permission again.",
     file: 'room/orders/orders',
     find: 'const refusal = this.#refusal(from, self, action);',
     replace: 'const refusal = this.#refusal(self, self, action);',
@@ -53,7 +53,7 @@ export const mutants = [
   },
   {
     name: 'sign-for-anybody',
-    breaks: 'Who signs a change for another tab looks whether that one may make it.',
+    breaks: "A tab that signs a change for another tab checks that tab's permission.",
     file: 'room/document/shared-document',
     find: 'changeRefusal(base, by, change) ?? changeRefusal(base, self, change)',
     replace: 'changeRefusal(base, self, change)',
@@ -62,7 +62,7 @@ export const mutants = [
   },
   {
     name: 'believe-without-signature',
-    breaks: 'A version comes into force only once its signatures hold.',
+    breaks: 'A room document takes effect only after its signatures are verified.',
     file: 'room/document/shared-document',
     find: '      if (holds) {',
     replace: '      if (holds || true) {',
@@ -71,7 +71,7 @@ export const mutants = [
   },
   {
     name: 'take-older-versions',
-    breaks: 'A version that is older than the one in force changes nothing.',
+    breaks: 'A room document that is older than the current one is ignored.',
     file: 'room/document/shared-document',
     find: 'if (this.#version === null || compareVersions(version, this.#version) > 0)',
     replace: 'if (this.#version !== version)',
@@ -80,7 +80,7 @@ export const mutants = [
   },
   {
     name: 'forget-overtaken-changes',
-    breaks: 'A change that another one has overtaken is made again.',
+    breaks: 'A change that a concurrent change has overwritten is applied again.',
     file: 'room/document/shared-document',
     find: 'if (!isOwn) this.#makeAgain(before, version);',
     replace: ';',
@@ -89,7 +89,7 @@ export const mutants = [
   },
   {
     name: 'newest-number-wins',
-    breaks: 'Of two versions with one number all tabs take the same one.',
+    breaks: 'All tabs choose the same one of two documents with equal version numbers.',
     file: 'room/document/signed',
     find: '    compareIds(a.signer, b.signer) ||\n    a.document.changedAtMs - b.document.changedAtMs ||\n    compareIds(a.digest, b.digest)',
     replace: '    0',
@@ -98,7 +98,7 @@ export const mutants = [
   },
   {
     name: 'keep-versions-to-oneself',
-    breaks: 'A new version is told to all.',
+    breaks: 'A new room document is broadcast to all tabs.',
     file: 'room/room',
     find: "if (mustTell) this.#plane.spread({ type: 'document', document: version.signed });",
     replace: ';',
@@ -107,7 +107,7 @@ export const mutants = [
   },
   {
     name: 'no-anti-entropy',
-    breaks: 'What was lost on the way is found by comparing with a neighbour.',
+    breaks: 'Anti-entropy with a neighbour recovers lost room broadcasts.',
     file: 'room/news/anti-entropy',
     find: 'if (own.document !== theirs.document || own.tabs !== theirs.tabs) this.tellNews(from, true);',
     replace: ';',
@@ -116,7 +116,7 @@ export const mutants = [
   },
   {
     name: 'greet-without-document',
-    breaks: 'Who comes is told the room on each new link.',
+    breaks: 'The room document is sent on every new link.',
     file: 'room/room',
     find: 'const document = this.#document.version?.signed ?? null;\n      this.#plane.send',
     replace: 'const document = null;\n      this.#plane.send',
@@ -125,7 +125,7 @@ export const mutants = [
   },
   {
     name: 'never-introduced-again',
-    breaks: 'A tab that has lost sight of the host asks the server again.',
+    breaks: 'A tab that cannot reach the host reconnects to the signaling server.',
     file: 'room/tabs/introductions',
     find: 'isStopped && nowMs - this.#togetherAtMs < alonePatienceMs',
     replace: 'isStopped',
@@ -134,7 +134,7 @@ export const mutants = [
   },
   {
     name: 'trust-old-seats',
-    breaks: 'Without a connection to the server, what it has said of who is here holds no more.',
+    breaks: "The server's member list is discarded when the connection to the server is lost.",
     file: 'room/tabs/room-links',
     find: '    this.#members = [];\n',
     replace: ';',
@@ -143,7 +143,7 @@ export const mutants = [
   },
   {
     name: 'wait-for-lost-links',
-    breaks: 'An order over a link that has gone is given up.',
+    breaks: 'A remote command fails when its link closes.',
     file: 'room/orders/unanswered',
     find: "if (to === peer) settle(unreachable('its link is down'));",
     replace: ';',
@@ -152,7 +152,7 @@ export const mutants = [
   },
   {
     name: 'wait-for-ever',
-    breaks: 'An order that is not answered is given up.',
+    breaks: 'A remote command without a response times out.',
     file: 'room/orders/unanswered',
     find: 'const cancel = takesItsTime(order)',
     replace: 'const cancel = takesItsTime(order) || order !== null',
@@ -161,7 +161,7 @@ export const mutants = [
   },
   {
     name: 'wait-for-a-link',
-    breaks: 'A link that an order needs and that does not come up ends the wait.',
+    breaks: 'A remote command times out if the link that it needs does not open.',
     file: 'room/tabs/room-links',
     find: 'const cancel = this.#context.scheduler.after(reachWithinMs,',
     replace: 'const cancel = this.#context.scheduler.after(Number.MAX_SAFE_INTEGER,',
@@ -170,7 +170,7 @@ export const mutants = [
   },
   {
     name: 'dead-tabs-tell-links',
-    breaks: 'Whoever has no link and is not listed by the server is gone.',
+    breaks: 'A tab that has no link and is not listed by the server counts as gone.',
     file: 'room/tabs/room-links',
     find: '...this.#members.map(({ nodeId }) => nodeId)',
     replace: '...this.#seats',
@@ -179,7 +179,7 @@ export const mutants = [
   },
   {
     name: 'own-record-overwritten',
-    breaks: 'After a reload a tab tells its record with a higher stamp than others have heard.',
+    breaks: 'After a reload, a tab publishes its record with a higher stamp than any that others have received.',
     file: 'room/tabs/presence',
     find: 'if (own !== undefined && tab.stamp > own.stamp) this.write({}, tab.stamp);',
     replace: ';',
@@ -188,7 +188,7 @@ export const mutants = [
   },
   {
     name: 'hear-removed-tabs',
-    breaks: 'Nobody listens to a tab that was removed.',
+    breaks: 'Messages from a removed tab are ignored.',
     file: 'room/room',
     find: 'if (this.#isRemoved(from)) return this.#tellRemoved(from, message);\n    switch',
     replace: 'switch',
@@ -197,7 +197,7 @@ export const mutants = [
   },
   {
     name: 'no-second-try',
-    breaks: 'A link that is wanted and has ended is tried again.',
+    breaks: 'A requested link is retried after it closes.',
     file: 'mesh/pair',
     find: 'if (this.#owners.size > 0) this.#wait();\n    if (attempt.upAtMs',
     replace: 'if (attempt.upAtMs',
@@ -206,7 +206,7 @@ export const mutants = [
   },
   {
     name: 'no-deadline-for-links',
-    breaks: 'An attempt that does not come up is given up in time.',
+    breaks: 'A connection attempt that does not succeed times out.',
     file: 'mesh/pair',
     find: 'cancelDeadline: scheduler.after(SET_UP_TIMEOUT_MS, fail),',
     replace: 'cancelDeadline: scheduler.after(Number.MAX_SAFE_INTEGER, fail),',
@@ -215,7 +215,7 @@ export const mutants = [
   },
   {
     name: 'no-signals-by-tabs',
-    breaks: 'Where the server can’t, tabs carry signals.',
+    breaks: 'Tabs forward signaling messages when the server cannot.',
     file: 'mesh/mesh',
     find: "if (this.#presence === 'awake') this.#passing.send(to, generation, data, isCall(data));",
     replace: ';',
@@ -224,7 +224,7 @@ export const mutants = [
   },
   {
     name: 'removed-tabs-count-as-here',
-    breaks: 'Whoever was removed is not here, whatever links and server say.',
+    breaks: "A removed tab is not present, regardless of links and the server's member list.",
     file: 'room/tabs/room-links',
     find: 'new Set<NodeId>([...nodes].filter((node) => !isRemoved(node)))',
     replace: 'new Set<NodeId>(nodes)',
@@ -233,7 +233,7 @@ export const mutants = [
   },
   {
     name: 'the-ended-go-on',
-    breaks: 'The end of a room beats every other version.',
+    breaks: 'A document that ends the room takes precedence over every other version.',
     file: 'room/document/signed',
     find: 'Number(a.document.ended) - Number(b.document.ended) ||',
     replace: '',
@@ -242,7 +242,7 @@ export const mutants = [
   },
   {
     name: 'dismissed-co-hosts-sign-on',
-    breaks: 'A newer charter beats whatever was signed under an older one.',
+    breaks: 'A newer charter takes precedence over any document signed under an older one.',
     file: 'room/document/signed',
     find: '    a.charter.version - b.charter.version ||\n',
     replace: '',
@@ -251,9 +251,9 @@ export const mutants = [
   },
   {
     name: 'the-succeeded-go-on',
-    breaks: 'A page whose node another page has become stops its lab.',
+    breaks: 'A page stops its node worker when another page takes over its node.',
     file: 'room/room',
-    find: "this.lab?.crash('another tab has become this node');",
+    find: "this.lab?.crash('another tab has taken over this node');",
     replace: ';',
     seedsMax: 1000,
     foundBy: ['no-node-twice'],

@@ -1,8 +1,8 @@
-// Plays the rooms that it is given, one after the other.
+// Worker thread that simulates the rooms that it receives, one at a time.
 import { parentPort, workerData } from 'node:worker_threads';
 
 const { runRoom } = await import(workerData);
-// What tabs say of each other's mischief is no news here.
+// Tabs log each other's misbehaviour, which the simulation causes on purpose.
 console.warn = () => undefined;
 console.error = () => undefined;
 

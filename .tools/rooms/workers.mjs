@@ -8,13 +8,16 @@ import { Worker } from 'node:worker_threads';
  * @typedef {{ readonly from: number, readonly seeds: number, readonly tabs: number | null, readonly steps: number }} Rooms
  */
 
-/** Rooms make much that lives for a moment: with the default, a third of the time goes into clearing it away. */
+/**
+ * Room simulations allocate many short-lived objects. With the default young generation, garbage collection
+ * takes a third of the time.
+ */
 const resourceLimits = { maxYoungGenerationSizeMb: 64 };
 
-/** Rooms that are played before their turn to be told. */
+/** Maximum number of rooms simulated ahead of the next one to be reported. */
 const aheadMax = 64;
 
-/** Plays rooms on several threads, and tells of them in the order of their seeds. */
+/** Simulates rooms on several threads and yields their reports in seed order. */
 export class RoomWorkers {
   /** @type {Worker[]} */
   #workers;
@@ -36,7 +39,10 @@ export class RoomWorkers {
    * @returns {AsyncGenerator<Report>}
    */
   async *run({ from, seeds, tabs, steps }) {
-    /** Reports that were not told yet, by their places. @type {Map<number, Promise<Report>>} */
+    /**
+     * Reports that have not been yielded yet, by index.
+     * @type {Map<number, Promise<Report>>}
+     */
     const reports = new Map();
     const idle = [...this.#workers];
     /** @type {(() => void)[]} */
@@ -53,7 +59,7 @@ export class RoomWorkers {
     };
     let next = 0;
     for (let told = 0; told < seeds; told += 1) {
-      // Some rooms take a hundred times as long as others: nobody waits for them but who is told in order.
+      // Some rooms take a hundred times as long as others, so keep the other threads busy with later seeds.
       for (; next < Math.min(seeds, told + aheadMax); next += 1) reports.set(next, play(next));
       const report = /** @type {Promise<Report>} */ (reports.get(told));
       reports.delete(told);

@@ -1,9 +1,9 @@
-// Stryker's report (its mutation testing elements schema), in lines that a person works through.
+// Formats Stryker's report (the mutation testing elements schema) as plain text.
 
 /**
  * @typedef {{ line: number, column: number }} Position both from 1
  * @typedef {object} Mutant
- * @property {string} status `Killed`, `Timeout`, `Survived`, `NoCoverage` (no test runs it), and others that say nothing
+ * @property {string} status `Killed`, `Timeout`, `Survived`, `NoCoverage` (no test runs it), or another status, which is ignored
  * @property {{ start: Position, end: Position }} location
  * @property {string} [replacement]
  * @typedef {{ files: Readonly<Record<string, { source: string, mutants: readonly Mutant[] }>> }} Report
@@ -14,7 +14,7 @@ const alive = ['Survived', 'NoCoverage'];
 const lengthMax = 100;
 
 /**
- * One line for each file, and one for all: how many of the mutants were killed.
+ * Formats the share of killed mutants, with one line per file and a total.
  * @param {Report} report
  */
 export function describeFiles({ files }) {
@@ -27,9 +27,9 @@ export function describeFiles({ files }) {
     .filter(({ all }) => all > 0);
   /** @param {'dead' | 'all'} key */
   const total = (key) => rows.reduce((sum, row) => sum + row[key], 0);
-  return [...rows, { file: 'together', dead: total('dead'), all: total('all') }]
+  return [...rows, { file: 'total', dead: total('dead'), all: total('all') }]
     .map(({ file, dead, all }) => {
-      // Rounded down: 100 % means that none survives.
+      // Round down, so that 100 % means that no mutant survived.
       const share = all === 0 ? 100 : Math.floor((100 * dead) / all);
       return `${String(share).padStart(3)} %  ${`${dead} of ${all}`.padStart(12)}  ${file}`;
     })
@@ -37,7 +37,7 @@ export function describeFiles({ files }) {
 }
 
 /**
- * One line for each survivor: file and line, what was there, what stood there instead.
+ * Formats one line per surviving mutant, with its location, original code and replacement.
  * @param {Report} report
  */
 export function describeSurvivors({ files }) {

@@ -1,4 +1,5 @@
-// Runs a folder's tests for Stryker, within one process: a mutant takes as long as the tests that reach it.
+// A Stryker test runner that runs a folder's tests in-process, so that each mutant costs only the tests that
+// cover it.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
@@ -8,9 +9,9 @@ import { ESModulesEvaluator } from 'vite/module-runner';
 import { api, collect, runTest } from './tests.mjs';
 
 /**
- * @typedef {import('./tests.mjs').Test & { id: string, file: string, ms: number }} KnownTest `ms` of processor time
+ * @typedef {import('./tests.mjs').Test & { id: string, file: string, ms: number }} KnownTest `ms` is CPU time
  * @typedef {{ id: string, name: string, fileName: string, timeSpentMs: number, status: 0 | 1, failureMessage?: string }} Result
- * @typedef {object} Switches Stryker's, in the mutated code: which mutant is active, what has been run
+ * @typedef {object} Switches Stryker's global state in the mutated code: the active mutant and the coverage
  * @property {string | undefined} [activeMutant]
  * @property {string} [currentTestId]
  * @property {{ perTest: Record<string, unknown> }} [mutantCoverage]
@@ -18,29 +19,35 @@ import { api, collect, runTest } from './tests.mjs';
  * @property {number | undefined} [hitLimit]
  * @typedef {object} MutantRun
  * @property {{ id: string }} activeMutant
- * @property {string[]} [testFilter] the tests that reach it; without it, all
+ * @property {string[]} [testFilter] the tests that cover the mutant; all tests if omitted
  * @property {number} [hitLimit]
- * @property {'static' | 'runtime'} mutantActivation static: it changes what is done while files are loaded
+ * @property {'static' | 'runtime'} mutantActivation a static mutant affects code that runs at load time
  */
 
 const globals = /** @type {{ __stryker__?: Switches }} */ (globalThis);
 globals.__stryker__ ??= {};
 const switches = globals.__stryker__;
 
-/** What a test did not wait for fails it, as in Vitest. @type {unknown[]} */
+/**
+ * Uncaught errors and unhandled rejections. They fail the current test, as in Vitest.
+ * @type {unknown[]}
+ */
 const uncaught = [];
 for (const event of ['unhandledRejection', 'uncaughtException'])
   process.on(event, (error) => uncaught.push(error));
 
-/** Tests that need more processor time are left out: every change that survives would wait for them. */
+/**
+ * Tests that take more CPU time than this are excluded, because every surviving mutant would wait for them.
+ */
 const slowMs = 400;
-/** Their names, in the copy of the sources, for each process that tries mutants. */
+/** File in the copied sources that lists the slow tests for the other runner processes. */
 const slowTestsFile = 'slow-tests.json';
-/** Of each property. */
+/** Maximum number of runs of each fast-check property. */
 const triesMax = 20;
 
 /**
- * As fast-check's own, with fewer tries, and without a search for the smallest input that fails: nobody reads it.
+ * Like fast-check's `assert`, but with fewer runs and without shrinking, because the counterexample is never
+ * read.
  * @param {fastCheck.IRawProperty<unknown, boolean>} property
  * @param {fastCheck.Parameters<unknown>} [given]
  */
@@ -50,7 +57,10 @@ function assertProperty(property, given) {
 }
 const properties = { ...fastCheck, default: { ...fastCheck.default, assert: assertProperty } };
 
-/** Gives tests our few functions in place of Vitest's, which work in its own workers alone, and quicker properties. */
+/**
+ * Module evaluator that substitutes a minimal test API for Vitest, which only works in its own workers, and a
+ * faster fast-check.
+ */
 class Evaluator extends ESModulesEvaluator {
   /**
    * @override
@@ -63,12 +73,15 @@ class Evaluator extends ESModulesEvaluator {
   }
 }
 
-/** A test runner as Stryker wants it (its `TestRunner`). */
+/** Implements Stryker's `TestRunner` interface. */
 class FolderRunner {
   static inject = /** @type {const} */ (['options']);
   /** @type {KnownTest[]} */
   #tests = [];
-  /** The static mutant that the loaded files have in them. @type {string | undefined} */
+  /**
+   * The static mutant that was active when the test files were loaded.
+   * @type {string | undefined}
+   */
   #loadedWith;
   /** @type {import('vite').ViteDevServer | undefined} */
   #server;
@@ -96,7 +109,7 @@ class FolderRunner {
       optimizeDeps: { noDiscovery: true },
     });
     const ssr = this.#server.environments['ssr'];
-    if (ssr === undefined) throw new Error('Vite has no environment for servers');
+    if (ssr === undefined) throw new Error('Vite has no SSR environment.');
     this.#modules = createServerModuleRunner(ssr, { hmr: false, evaluator: new Evaluator() });
   }
 
@@ -105,13 +118,13 @@ class FolderRunner {
     await this.#server?.close();
   }
 
-  /** Runs every test without a mutant, and answers with what each of the quick ones runs. */
+  /** Runs every test without a mutant, and returns the coverage of the fast ones. */
   async dryRun() {
     await this.#load(undefined);
     const tests = await this.#run(this.#tests, false);
     const slow = this.#tests.filter(({ ms }) => ms > slowMs);
     for (const { id, name } of slow) {
-      process.stderr.write(`left out, since it is slow: ${name}\n`);
+      process.stderr.write(`skipping slow test: ${name}\n`);
       delete switches.mutantCoverage?.perTest[id];
     }
     writeFileSync(slowTestsFile, JSON.stringify(slow.map(({ id }) => id)));
@@ -139,12 +152,12 @@ class FolderRunner {
       true,
     );
     const { hitCount = 0 } = switches;
-    if (hitLimit !== undefined && hitCount > hitLimit) return { status: 'timeout', reason: 'it runs on' };
+    if (hitLimit !== undefined && hitCount > hitLimit) return { status: 'timeout', reason: 'hit limit exceeded' };
     const failed = results.find(({ status }) => status === 1);
     return failed ? killed(failed, results.length) : { status: 'survived', nrOfTests: results.length };
   }
 
-  /** @param {string | undefined} mutant one that is active from the first line */
+  /** @param {string | undefined} mutant the mutant that is active while the files load */
   async #load(mutant) {
     switches.activeMutant = mutant;
     this.#loadedWith = mutant;
@@ -155,7 +168,7 @@ class FolderRunner {
     this.#modules?.clearCache();
     for (const file of this.files) {
       const found = await collect(
-        () => this.#modules?.import(file) ?? Promise.reject(new Error('not begun')),
+        () => this.#modules?.import(file) ?? Promise.reject(new Error('The runner is not initialised.')),
       );
       for (const [index, test] of found.entries()) {
         const id = `${path.basename(file)} ${index} ${test.name}`;

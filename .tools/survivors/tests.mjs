@@ -1,4 +1,5 @@
-// What the tests import instead of Vitest while mutants are tried: Vitest needs a second to begin, this nothing.
+// A minimal substitute for Vitest during mutation testing. Vitest takes a second to start, and this starts
+// immediately.
 import { expect } from 'vitest';
 
 /**
@@ -13,7 +14,7 @@ let collected = [];
 let suite = emptySuite('', undefined);
 
 /**
- * Loads a file of tests, and answers with those that it defines.
+ * Loads a test file and returns the tests that it defines.
  * @param {() => Promise<unknown>} load
  */
 export async function collect(load) {
@@ -24,7 +25,7 @@ export async function collect(load) {
 }
 
 /**
- * Runs one test with what comes before and after it; throws what it throws.
+ * Runs one test with its `beforeEach` and `afterEach` hooks. Rethrows the test's error.
  * @param {Test} test
  */
 export async function runTest(test) {
@@ -60,7 +61,7 @@ function describe(name, define) {
 }
 
 /**
- * Takes a time limit (the third argument) as Vitest does; the mutation tester has limits of its own.
+ * Registers a test. Vitest's timeout argument is ignored, because Stryker has its own limits.
  * @param {string} name
  * @param {Body} body
  */
@@ -69,7 +70,8 @@ function it(name, body) {
 }
 
 /**
- * The same test or suite for each row of a table. Names keep their placeholders: only people would need them.
+ * Implements `.each`: defines a test or suite for each row of a table. Placeholders in names are not
+ * expanded.
  * @param {(name: string, body: Body) => void} define
  */
 const each =
@@ -85,7 +87,7 @@ const each =
       define(`${name} (${index + 1})`, () => body(...(Array.isArray(row) ? row : [row])));
   };
 
-/** Everything that our tests of pure folders take from Vitest. */
+/** The subset of Vitest's API that the tests of the deterministic folders use. */
 export const api = {
   expect,
   describe: Object.assign(describe, { each: each(describe) }),

@@ -14,10 +14,13 @@ import { classWith } from './live/solo-app.js';
 import { restoreLanguage, runStrings, strings } from './strings/index.js';
 import { type App, mount, mountNode, mountRecorded, type NodeRun, onDropped } from './views/index.js';
 
-/* The solo lab: a class of one, which needs no server and no other tab. It shows runs that are over, too: of a seed, or from a file. */
+/*
+ * Entry point of the standalone page, which needs no server or other tabs. It runs the playground, challenges
+ * and quizzes, and displays recorded runs.
+ */
 
 const place = document.getElementById('app');
-if (place === null) throw new Error('the page has no place for the app');
+if (place === null) throw new Error('the page has no #app element');
 place.replaceChildren();
 const params = new URLSearchParams(location.search);
 
@@ -29,7 +32,7 @@ async function playAlone(element: Element): Promise<void> {
     takeAway = mount(app, element);
     Object.assign(window, { quorate: app.quorate });
   };
-  // Somebody has put another moment into the address, or all of a link that was cut short.
+  // The user has edited the fragment, for example by pasting the complete version of a truncated link.
   addEventListener('hashchange', () => location.reload());
   const removed = removedFeatureIn(location.hash);
   if (removed !== null) {
@@ -50,10 +53,10 @@ async function playFreely(tabs: number, show: (app: App) => void): Promise<void>
   await restoreLanguage();
   if (shown === null) {
     place?.before(notice(runStrings.peek().branches.damaged));
-    // The screen that it names has nothing to show.
+    // Reset the fragment, because the screen that it names would be empty.
     history.replaceState(null, '', '#');
   }
-  // A large class, or one that has come far, takes a while.
+  // Show a notice first, because replaying a large room or a long run takes a while.
   const textContent = strings.peek().front.working;
   place?.replaceChildren(Object.assign(document.createElement('p'), { className: 'notice', textContent }));
   await new Promise((resolve) => setTimeout(resolve));
@@ -64,7 +67,7 @@ async function playFreely(tabs: number, show: (app: App) => void): Promise<void>
   );
 }
 
-/** The simulator plays the run: it comes while somebody reads what this is about. */
+/** Mounts the quiz. The simulator is loaded lazily while the learner reads the introduction. */
 function beNode(first: NodeRun, element: Element): void {
   mountNode(
     {
@@ -82,13 +85,15 @@ async function showRecorded(element: Element): Promise<void> {
   await runs.enter(params);
 }
 
-/** The simulator comes with it: whoever plays has no use for that. */
+/**
+ * Loads the recording viewer lazily, because it includes the simulator, which the playground does not need.
+ */
 async function recordedRuns() {
   const { OpenedRuns } = await import('./live/recorded-runs.js');
   return new OpenedRuns();
 }
 
-/** A line above the page. */
+/** Creates an alert to display above the page. */
 function notice(text = ''): HTMLElement {
   const said = document.createElement('p');
   said.className = 'trouble notice';
@@ -102,7 +107,10 @@ function showFailure(error: unknown): void {
   document.body.prepend(notice(error instanceof Error ? error.message : String(error)));
 }
 
-/** A run that can be read takes the place of the class. One that can't disturbs nothing: what is wrong stands above. */
+/**
+ * Opens a recording that is dropped on the page. If the file is unreadable, it shows an error and leaves the
+ * playground running.
+ */
 function openDropped(element: Element): void {
   const said = notice();
   const open = async (file: File): Promise<void> => {

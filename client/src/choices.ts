@@ -1,17 +1,17 @@
-/** What the browser does not keep, the page does, for as long as it is open. */
+/** Holds the preferences that `localStorage` refused, until the page closes. */
 const unkept = new Map<string, string>();
 
-/** What was remembered under this key; null: nothing. */
+/** Returns the preference stored under `key`, or null if there is none. */
 export function recall(key: string): string | null {
   try {
     return unkept.get(key) ?? localStorage.getItem(key);
   } catch {
-    // The browser keeps no data for this page: to touch it is an error.
+    // Accessing `localStorage` throws if the browser blocks storage for this page.
     return null;
   }
 }
 
-/** Remembers a choice over reloads, where the browser allows it. Null forgets it. */
+/** Stores a preference in `localStorage`, or in memory if storage is unavailable. A null value deletes it. */
 export function remember(key: string, value: string | null): void {
   unkept.delete(key);
   try {

@@ -6,11 +6,11 @@ import { mount } from './views/index.js';
 const app = new LiveApp();
 Object.assign(window, { quorate: app.quorate });
 const place = document.getElementById('app');
-if (place === null) throw new Error('the page has no place for the app');
+if (place === null) throw new Error('the page has no #app element');
 mount(app, place);
 followAddress(app);
 
-/** Goes where the address says. What goes wrong on the way is on the screen already. */
+/** Enters the room that the URL requests. The app itself displays any error. */
 async function enter(): Promise<void> {
   const address = parseAddress(window.location.search);
   if (address.page === 'host') await app.host(address.name);

@@ -4,11 +4,16 @@ import { classCode, type VirtualClass } from './solo/virtual-class.js';
 import { mount } from './views/index.js';
 
 /*
- * The screens without a server or other tabs, for whoever works on them: solo.html?page=front|lobby|error&host=0&watch=1 says where this tab is,
- * tabs=9&protocol=gossip&voters=5&slow=40&closed=2&commands=0.25 what the class does: so many times slower, so many voters gone, so many commands
- * a second. case=two-lead brings it to one of the moments of live/solo-cases.ts, where it stands still; with late=1 this tab comes only then. seat=8 is a
- * client's tab.
- * A script can be anybody: `solo.lesson.tab(3).quorate`, `solo.lesson.tab(3).close()`.
+ * Entry point of solo.html, which shows the UI over a simulated room for development. URL parameters:
+ *
+ * - `page=front|lobby|error`, `host=0`, `watch=1` and `seat=8` select the page and this tab's role and index.
+ * - `tabs=9`, `protocol=gossip` and `voters=5` configure the room.
+ * - `slow=40` slows the run by that factor, `closed=2` closes that many voters, and `commands=0.25` sets the
+ *   commands per second.
+ * - `case=two-lead` runs a fixture from live/solo-cases.ts and pauses. With `late=1`, this tab joins
+ *   afterwards.
+ *
+ * Scripts can control any tab, for example with `solo.sim.tab(3).quorate` or `solo.sim.tab(3).close()`.
  */
 const query = new URLSearchParams(location.search);
 const number = (name: string, otherwise: number): number => Number(query.get(name) ?? otherwise);
@@ -17,7 +22,7 @@ const votersMax = 9;
 
 const app = new SoloApp(tabs, number('seat', 2));
 const place = document.getElementById('app');
-if (place === null) throw new Error('the page has no place for the app');
+if (place === null) throw new Error('the page has no #app element');
 mount(app, place);
 Object.assign(window, { quorate: app.quorate, solo: app, soloCases: Object.keys(cases) });
 
@@ -39,7 +44,7 @@ async function enter(): Promise<void> {
   else await raft(app.lesson);
 }
 
-/** A run with two reigns in its log, the host leading. */
+/** Starts a Raft run whose log spans several terms and whose leader is the host. */
 async function raft(lesson: VirtualClass): Promise<void> {
   const { host } = lesson;
   const voters = lesson.tabs.slice(0, number('voters', Math.min(votersMax, tabs)));
@@ -60,7 +65,7 @@ async function raft(lesson: VirtualClass): Promise<void> {
   }, 1_000 / commands);
 }
 
-/** An overlay over which the host has said something. */
+/** Starts a gossip overlay and broadcasts one message from the host. */
 async function gossip(lesson: VirtualClass): Promise<void> {
   const { quorate } = lesson.host;
   await lesson.answer(quorate.start({ protocol: 'gossip', voters: lesson.tabs.map(({ id }) => id) }));

@@ -7,14 +7,14 @@ import { type Summary, summarise } from './statistics.js';
 
 const usage = `npm run bench -- back [--json]
 
-Lets a class go on for ten minutes, twenty times slower than real time, with a word every five seconds and a leader that crashes every hundred.
-Then goes back to moments of all that, and measures the time from the press until the Stage shows them. Beside it stands how long the
-same Stage takes to draw itself in its other theme.`;
+Simulates a room for ten minutes at 1/20 speed, with a broadcast every five seconds and a leader crash every hundred.
+Then seeks to earlier times and measures how long the cluster view takes to show each one. The baseline is the time
+that the same view takes to redraw in the other theme.`;
 
 const minutes = 10;
 const moments = 40;
 
-/** Ten minutes, as fast as they go by. Answers with how many events there were. */
+/** Simulates ten minutes of a run as fast as possible and returns the number of trace events. */
 async function teach(page: Page): Promise<number> {
   return page.evaluate(async (seconds) => {
     const { lesson } = window.solo;
@@ -26,7 +26,7 @@ async function teach(page: Page): Promise<number> {
       const { leader } = quorate.status();
       if (second % 100 === 50 && leader !== null) over(quorate.crash(leader));
       if (second % 100 === 80) over(quorate.calm().then(() => quorate.pace.set(1 / 20)));
-      // The Stage takes what it is told between two frames.
+      // Yield, so that the cluster view can process the new events between frames.
       await new Promise((resolve) => setTimeout(resolve, 5));
     }
     over(quorate.pause());
@@ -35,12 +35,15 @@ async function teach(page: Page): Promise<number> {
   }, minutes * 60);
 }
 
-/** Presses something so often, and answers with the time from each press to the end of the next frame, ms. */
+/**
+ * Seeks on the timeline or toggles the theme `times` times. Returns the milliseconds from each input to the
+ * end of the next frame.
+ */
 async function timed(page: Page, what: 'moment' | 'theme', times: number): Promise<readonly number[]> {
   return page.evaluate(
     async ([pressed, count]) => {
       const slider = document.querySelector<HTMLInputElement>('.moments input');
-      if (slider === null) throw new Error('there is no line of moments');
+      if (slider === null) throw new Error('The timeline slider was not found.');
       const drawn = (): Promise<void> =>
         new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 0)));
       const taken: number[] = [];
@@ -48,7 +51,7 @@ async function timed(page: Page, what: 'moment' | 'theme', times: number): Promi
         const begunMs = performance.now();
         if (pressed === 'theme') dispatchEvent(new KeyboardEvent('keydown', { key: 't' }));
         else {
-          // Far apart, so that no two are near the same image.
+          // Spread the positions, so that consecutive seeks do not use the same checkpoint.
           slider.valueAsNumber =
             Number(slider.min) + (Number(slider.max) - Number(slider.min)) * ((i * 0.377) % 1);
           slider.dispatchEvent(new Event('input', { bubbles: true }));
@@ -91,8 +94,8 @@ async function main(args: readonly string[]): Promise<void> {
       `${date}, ${browser}, ${cores} cores, load before ${loadBefore.toFixed(2)}; ${events} events`,
       '',
       `ms ${' '.repeat(29)}p50   max`,
-      line('back to a moment', back),
-      line('the other theme', reference),
+      line('seek to an earlier time', back),
+      line('toggle the theme', reference),
       `ratio of the medians: ${(back.p50 / reference.p50).toFixed(1)}`,
     ];
     process.stdout.write(

@@ -9,22 +9,23 @@ import { type Summary, summarise } from './statistics.js';
 
 const usage = `npm run bench -- branches [--minutes N] [--slow N] [--json]
 
-Opens the solo lab from its file, and lets a class of five go on, with a word every five seconds and a leader that crashes every hundred. Then goes back to
-moments of all that, and on from each in a branch. Measured is the time from each press until the Stage is drawn. Beside it stands a reload, which plays all of it again.
+Runs five nodes in the offline playground, with a command every five seconds and a leader crash every hundred. Then seeks
+to earlier times, starts a branch at each, and measures the time from each input until the cluster view is drawn. The
+baseline is a reload, which replays the whole run.
 
-  --minutes  how long the class goes on; 10 by default
-  --slow     how many times slower than real time; 20 by default`;
+  --minutes  duration of the run (default: 10)
+  --slow     slowdown relative to real time (default: 20)`;
 
 const file = pathToFileURL(path.join(root, 'client/dist/file/alone/index.html')).href;
 const moments = 20;
-/** Nobody tries the next thing sooner. */
+/** Pause between actions. A user would not act any faster. */
 const lookMs = 5_000;
 
 async function teach(page: Page, minutes: number, slow: number): Promise<void> {
   await page.evaluate(
     async ([seconds, pace]) => {
       const { quorate } = window;
-      // Whoever has crashed can't say a word.
+      // Calls fail while the node is crashed.
       const over = (call: Promise<unknown>): void => void call.catch(() => undefined);
       await quorate.start({ protocol: 'raft' });
       await quorate.pace.set(pace);
@@ -41,7 +42,10 @@ async function teach(page: Page, minutes: number, slow: number): Promise<void> {
   );
 }
 
-/** Goes back to a share of the first way, and on from there. Answers with the time from each press to the end of the frame that shows it, ms. */
+/**
+ * Seeks to the fraction `share` of the first branch and starts a new branch there. Returns the milliseconds
+ * from each input to the end of the frame that shows its result.
+ */
 function branchAt(
   page: Page,
   share: number,
@@ -59,7 +63,7 @@ function branchAt(
       return performance.now() - begunMs;
     };
     const slider = document.querySelector<HTMLInputElement>('.moments input');
-    if (slider === null) throw new Error('there is no line of moments');
+    if (slider === null) throw new Error('The timeline slider was not found.');
     const backMs = await timed(
       () => {
         slider.valueAsNumber = Number(slider.min) + (Number(slider.max) - Number(slider.min)) * of;
@@ -98,7 +102,7 @@ async function main(args: readonly string[]): Promise<void> {
   });
   if (values.help) return void process.stdout.write(`${usage}\n`);
   const [minutes, slow] = [Number(values.minutes), Number(values.slow)];
-  if (!(minutes > 0 && slow >= 1)) throw new Error('--minutes is above 0, and --slow at least 1');
+  if (!(minutes > 0 && slow >= 1)) throw new Error('--minutes must be greater than 0, and --slow must be at least 1.');
   const profile = await createProfile();
   try {
     const context = await profile.context();
@@ -110,7 +114,7 @@ async function main(args: readonly string[]): Promise<void> {
     const taken = [];
     for (let i = 0; i < moments; i++) {
       await page.waitForTimeout(lookMs);
-      // Far apart, early ones and late ones in turn.
+      // Spread the positions, alternating between early and late ones.
       taken.push(await branchAt(page, (0.97 + i * 0.377) % 1));
       await page.waitForTimeout(lookMs);
       await page.getByRole('button', { name: 'First way' }).click();
@@ -128,10 +132,10 @@ async function main(args: readonly string[]): Promise<void> {
       `${date}, ${browser}, ${cores} cores, load before ${loadBefore.toFixed(2)}`,
       '',
       `ms ${' '.repeat(21)}p50    max`,
-      line('back to a moment', back),
-      line('a branch', branch),
-      line('a reload', reference),
-      `the worst branch takes ${(branch.max / reference.max).toFixed(2)} of a reload; the page holds ${megabytes} MB`,
+      line('seek back', back),
+      line('branch', branch),
+      line('reload', reference),
+      `slowest branch / reload: ${(branch.max / reference.max).toFixed(2)}; page memory: ${megabytes} MB`,
     ];
     process.stdout.write(
       values.json

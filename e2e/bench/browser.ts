@@ -6,7 +6,9 @@ import { plainHostArg } from '../support/harness.js';
 import { Profile } from '../support/profile.js';
 import { root } from '../support/root.js';
 
-/** The arguments that the tests use as well; the plain host leads to loopback. */
+/**
+ * The same Chromium arguments as in the tests. `plainHostArg` resolves the plain HTTP hostname to loopback.
+ */
 const args = [
   '--disable-background-networking',
   '--disable-component-update',
@@ -14,22 +16,22 @@ const args = [
   '--no-first-run',
   '--disable-quic',
   '--disable-gpu',
-  // Each tab has a process of its own, or one that crashes would take others of the same site along.
+  // Give each tab its own process, so that a crash does not take other tabs of the same site with it.
   '--renderer-process-limit=64',
   plainHostArg,
 ];
 
 /**
- * A browser whose profile is on the disk of the checkout: in a private window, as Playwright's own contexts are, disks are
- * memory, and each write asks another process; and a folder for temporary files may be memory, too.
+ * Creates a browser profile on the same disk as the checkout. Playwright's own contexts are private windows,
+ * which keep storage in memory in another process, and the temporary directory may be in memory too.
  */
 export function createProfile(): Promise<Profile> {
   return Profile.create({ headless: true, ...browserOptions() }, path.join(root, 'e2e', 'dist'));
 }
 
 /**
- * What every measured browser is started with: the Chromium that the variable QUORATE_CHROMIUM names, as the tool that
- * starts this sets it, else Playwright's.
+ * Returns the launch options for every benchmarked browser. Uses the Chromium at `QUORATE_CHROMIUM`, which
+ * the launcher script sets, or else Playwright's own.
  */
 export function browserOptions(): Pick<LaunchOptions, 'args' | 'executablePath'> {
   const executablePath = process.env['QUORATE_CHROMIUM'];
@@ -46,7 +48,9 @@ export type Machine = {
   readonly cores: number;
   readonly memoryGiB: number;
   readonly system: string;
-  /** Averaged over a minute: above 0 before a run means that the machine does something else, too. */
+  /**
+   * One-minute load average before the benchmark. A value above 0 means that the machine is doing other work.
+   */
   readonly loadBefore: number;
   readonly node: string;
   readonly date: string;

@@ -6,10 +6,10 @@ const names = ['ada', 'jun', 'minji', 'tomas', 'lea', 'noor', 'sofia', 'amir', '
 
 const linksTimeoutMs = 120_000;
 
-/** A room of real tabs that runs one protocol. */
+/** A room of real browser tabs that runs one protocol. */
 export class Cluster {
   readonly context: BrowserContext;
-  /** From the opening of the first tab to all links up, at all tabs. */
+  /** Milliseconds from opening the first tab until all tabs have all their links. */
   readonly meshMs: number;
   #tabs: Tab[];
 
@@ -19,9 +19,9 @@ export class Cluster {
     this.meshMs = meshMs;
   }
 
-  /** The first tab opens the room, then all others join at once. */
+  /** Opens a room in the first tab, then joins with all other tabs concurrently. */
   static async open(context: BrowserContext, origin: string, size: number): Promise<Cluster> {
-    // A tab that came back after a kill may have to wait until the others have given up its last links.
+    // A tab that is reopened after a kill may have to wait until the others have closed its old links.
     context.setDefaultTimeout(linksTimeoutMs);
     const beganMs = performance.now();
     const [hostName, ...others] = names.slice(0, size);
@@ -39,7 +39,10 @@ export class Cluster {
     return this.#tabs;
   }
 
-  /** Every tab is a voter; options that are not given are the protocol's defaults. Waits for a leader. */
+  /**
+   * Starts a protocol with every tab as a voter and waits for a leader. Omitted options use the protocol's
+   * defaults.
+   */
   async start(protocol: 'raft' | 'multi-paxos' | 'zab' | 'pbft', options: Json = {}): Promise<Tab> {
     await this.#tabs[0]?.page.evaluate(
       (text) => window.quorate.start(JSON.parse(text)),
@@ -52,15 +55,15 @@ export class Cluster {
     return leaderOf(this.#tabs);
   }
 
-  /** A tab that does not lead. */
+  /** Returns a tab that is not the leader. */
   async follower(): Promise<Tab> {
     const leader = await this.leader();
     const follower = this.#tabs.find((tab) => tab !== leader);
-    if (follower === undefined) throw new Error('a cluster has followers');
+    if (follower === undefined) throw new Error('The cluster has no follower.');
     return follower;
   }
 
-  /** Takes a dead tab out and opens its address anew: the same node, which has to be in the mesh and to catch up. */
+  /** Reopens a dead tab's URL as the same node, and waits until it has rejoined the mesh and caught up. */
   async reopen(dead: Tab): Promise<Tab> {
     const address = dead.page.url();
     const others = this.#tabs.filter((tab) => tab !== dead);

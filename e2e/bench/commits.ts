@@ -6,10 +6,16 @@ import { median } from './statistics.js';
 export const valueBytes = 64;
 export const inFlight = 256;
 
-/** ms of each put, one after the other, from this tab; `elections`: how often the leader changed meanwhile. */
+/**
+ * The duration of each sequential put in milliseconds, and the number of leader changes during the
+ * measurement.
+ */
 export type Latency = { readonly tookMs: readonly number[]; readonly elections: number };
 
-/** Puts values of 64 bytes one at a time and waits for each to be committed and applied. */
+/**
+ * Measures commit latency by submitting 64-byte puts one at a time and waiting until each is committed and
+ * applied.
+ */
 export async function measureLatency(tab: Tab, { warmUp, commits }: BenchSize): Promise<Latency> {
   await putOneByOne(tab, warmUp);
   const { reign } = await tab.status();
@@ -32,15 +38,15 @@ function putOneByOne(tab: Tab, count: number): Promise<number[]> {
   );
 }
 
-/** Runs this tab's cluster under load until the browser has compiled what is hot in it. */
+/** Puts the cluster under load until the browser has JIT-compiled the hot paths. */
 export async function warmUp(tab: Tab, { warmUpMs }: BenchSize): Promise<void> {
   await putManyAtOnce(tab, warmUpMs);
 }
 
-/** Commits a second, of each repeat and their median. */
+/** Commits per second: the median, and the result of each repetition. */
 export type Throughput = { readonly perSecond: number; readonly repeats: readonly number[] };
 
-/** Keeps 256 puts of 64 bytes in flight from this tab: as soon as one is answered, the next is submitted. */
+/** Measures throughput by keeping 256 puts of 64 bytes in flight from this tab. */
 export async function measureThroughput(tab: Tab, size: BenchSize): Promise<Throughput> {
   await putManyAtOnce(tab, size.throughputMs / 4);
   const repeats: number[] = [];
@@ -68,7 +74,10 @@ function putManyAtOnce(tab: Tab, forMs: number): Promise<number> {
   );
 }
 
-/** Submits so many puts of 64 bytes a second from this page, which has to be visible, and waits until all are committed. */
+/**
+ * Submits `perSecond` puts of 64 bytes per second for `forMs`, and waits until all are committed. The page
+ * must be visible.
+ */
 export async function putEvenly(page: Page, perSecond: number, forMs: number): Promise<void> {
   await page.evaluate(
     async (rate, lastsMs, value) => {

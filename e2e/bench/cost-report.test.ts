@@ -12,7 +12,7 @@ const machine = {
   date: '2026-12-20',
 };
 
-test('a state has a line for the leader and one for all others on average, each against the bare exchange', () => {
+test('reports the leader and the mean of the followers for each state, relative to the bare exchange', () => {
   const leader = { main: 10, workers: 20, others: 30 };
   const bare = { main: 5, workers: 5, others: 10 };
   const states = [
@@ -27,6 +27,6 @@ test('a state has a line for the leader and one for all others on average, each 
   const lines = costTextOf({ machine, states }).split('\n');
   expect(lines.slice(4, 6).map((line) => line.split(/ {2,}/))).toEqual([
     ['1 visible', 'leader', '10.0', '20.0', '30.0', '60.0', '3.00', '50 %'],
-    ['', 'each other', '2.0', '3.0', '5.0', '10.0', '0.50'],
+    ['', 'each follower', '2.0', '3.0', '5.0', '10.0', '0.50'],
   ]);
 });

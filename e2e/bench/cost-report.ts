@@ -3,7 +3,10 @@ import type { CostFigures } from './cost.js';
 import { aligned, percent, placeOf } from './report-parts.js';
 import type { Spent } from './threads.js';
 
-/** The report as plain text: two lines for each state of the room, and two for bare exchanges, which come last. */
+/**
+ * Formats the CPU cost report as plain text, with two lines per room state. The last state is the
+ * bare-exchange baseline.
+ */
 export function costTextOf({
   machine,
   states,
@@ -12,7 +15,7 @@ export function costTextOf({
   readonly states: readonly CostFigures[];
 }): string {
   const bare = states.at(-1)?.tabs ?? [];
-  const header = ['ms a second', 'tab', 'main thread', 'worker', 'others', 'all', 'x bare', 'cores busy'];
+  const header = ['ms per second', 'tab', 'main thread', 'worker', 'others', 'all', 'x bare', 'cores busy'];
   const rows = states.flatMap(({ name, tabs, busy, elections }) => [
     [
       elections > 0 ? `${name}, ${elections} elections` : name,
@@ -20,17 +23,17 @@ export function costTextOf({
       ...cells(tabs.slice(0, 1), bare.slice(0, 1)),
       percent(busy),
     ],
-    ['', 'each other', ...cells(tabs.slice(1), bare.slice(1)), ''],
+    ['', 'each follower', ...cells(tabs.slice(1), bare.slice(1)), ''],
   ]);
   return [
-    `What each of ${bare.length} tabs costs, ${machine.date}`,
+    `CPU time per tab with ${bare.length} tabs, ${machine.date}`,
     placeOf(machine),
     '',
     ...aligned([header, ...rows]),
   ].join('\n');
 }
 
-/** Of these tabs on average. */
+/** Returns the table cells for the mean of these tabs. */
 function cells(tabs: readonly Spent[], bare: readonly Spent[]): readonly string[] {
   const mean = (kind: keyof Spent): number => tabs.reduce((sum, tab) => sum + tab[kind], 0) / tabs.length;
   const all = allOf(tabs);

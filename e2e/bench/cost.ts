@@ -10,12 +10,12 @@ import { frameBytes, withRawMesh } from './quorum.js';
 import { coreTimes } from './telemetry.js';
 import { type Spent, spentSince, type Threads, threadsOf } from './threads.js';
 
-/** What one state of a room costs. */
+/** The CPU cost of one room state. */
 export type CostFigures = {
   readonly name: string;
-  /** ms a second of each tab; the first one's node leads. */
+  /** CPU milliseconds per second for each tab. The first tab is the leader. */
   readonly tabs: readonly Spent[];
-  /** Of all cores of the machine, 0 to 1. */
+  /** Utilisation of all the machine's cores, from 0 to 1. */
   readonly busy: number;
   readonly elections: number;
 };
@@ -23,14 +23,14 @@ export type CostFigures = {
 type Opener = Pick<Browser, 'newPage'>;
 
 const commandsPerSecond = 100;
-/** Some seconds of them. */
+/** Number of exchanges in the baseline, which takes a few seconds. */
 const bareExchanges = 1_000;
-/** After opening and after load a page has history to draw and code to compile. */
+/** Time to wait after opening a page or applying load, while it renders history and compiles code. */
 const settleMs = 3_000;
 
 /**
- * Raft with nothing to do and with commands, the leader's tab in front of all others and then each tab in a window of its own;
- * and as many bare exchanges as commands.
+ * Measures the CPU cost of Raft when idle and under load, first with only the leader's tab visible and then
+ * with all tabs visible. The baseline is the same rate of bare message exchanges.
  */
 export async function measureCost(
   url: string,
@@ -75,7 +75,7 @@ async function measureRoom(
     return { name: `${visible} visible, ${what}`, ...costs, elections: (await reignOf(leader)) - reign };
   };
   const figures = [
-    await measure('nothing to do', () => pause(forMs)),
+    await measure('idle', () => pause(forMs)),
     await measure(`${commandsPerSecond} commands/s`, () => putEvenly(leader, commandsPerSecond, forMs)),
   ];
   await Promise.all(pages.map((page) => page.close()));
@@ -84,20 +84,20 @@ async function measureRoom(
 
 const reignOf = (page: Page): Promise<number> => page.evaluate(() => window.quorate.status().reign);
 
-/** Once all are linked, all vote, and this page's node leads. */
+/** Waits for all links, starts Raft with all tabs as voters and makes this page's node the leader. */
 async function startRaft(page: Page, tabs: number): Promise<void> {
   const links = () =>
     page.evaluate(() => window.quorate.room().tabs.filter(({ link }) => link === 'direct').length);
   await until(async () => (await links()) === tabs - 1, 'the links are up');
   await page.evaluate(() => window.quorate.start({ protocol: 'raft' }));
-  await until(() => page.evaluate(() => window.quorate.status().leader !== null), 'a node leads');
+  await until(() => page.evaluate(() => window.quorate.status().leader !== null), 'a leader is elected');
   await page.evaluate(async () => {
     const self = window.quorate.nodeId();
     if (window.quorate.status().leader !== self) await window.quorate.transferLeadership(self);
   });
 }
 
-/** The same messages with no protocol, disk or screen: what so many a second would cost, by what each one takes. */
+/** Measures the same messages without protocol, disk or UI, and scales their cost to the command rate. */
 async function measureBare(browser: Browser, tabs: number): Promise<CostFigures> {
   return withRawMesh(browser, tabs, async (call, peers, pages) => {
     const rounds = bareExchanges;
@@ -109,7 +109,10 @@ async function measureBare(browser: Browser, tabs: number): Promise<CostFigures>
   });
 }
 
-/** What this work costs these tabs for each of these seconds, which are those that it takes unless they are given. */
+/**
+ * Measures each tab's CPU time during `work` and divides it by `seconds`, which defaults to the duration of
+ * `work`.
+ */
 async function costOf(
   threads: readonly Threads[],
   work: () => Promise<unknown>,

@@ -6,22 +6,25 @@ import type { DrawingOptions } from './options.js';
 import { aligned, milliseconds, placeOf } from './report-parts.js';
 import { summarise } from './statistics.js';
 
-/** What the frames of the Stage take. */
+/** The rendering cost of the cluster view. */
 export type DrawingFigures = {
   readonly eventsPerSecond: number;
-  /** Frames in which something was drawn. */
+  /** Number of frames in which anything was drawn. */
   readonly drawn: number;
-  /** Processor time of the page's main thread for each frame, ms: scripts, layout, paint, and canvases where there is no graphics card. */
+  /**
+   * Main-thread CPU time of each frame in milliseconds: scripts, layout, paint and, without a GPU, canvas
+   * drawing.
+   */
   readonly tookMs: readonly number[];
 };
 
-/** The time that there is for a frame where a screen shows sixty a second. */
+/** Time available for one frame at 60 frames per second. */
 const budgetMs = 1_000 / 60;
 const recordedSeconds = 6;
-/** The code is compiled, and the panels are full. */
+/** Number of frames after which the code is compiled and the panels are full. */
 const warmUpFrames = 120;
 
-/** Thirty nodes of gossip, from a trace that is recorded first. */
+/** Records a trace of thirty gossip nodes, then measures how long the cluster view takes to render it. */
 export async function measureDrawing(
   context: BrowserContext,
   { size }: DrawingOptions,
@@ -71,14 +74,14 @@ export function drawingTextOf(figures: DrawingFigures & { readonly machine: Mach
     ['p95', p95],
   ] as const;
   return [
-    `What a frame of 30 nodes of gossip takes the main thread, ${Math.round(eventsPerSecond)} events a second, ${machine.date}`,
+    `Main-thread time per frame with 30 gossip nodes, ${Math.round(eventsPerSecond)} events per second, ${machine.date}`,
     placeOf(machine),
     '',
     ...aligned([
-      ['', 'a frame', `x ${milliseconds(budgetMs)}`],
+      ['', 'per frame', `x ${milliseconds(budgetMs)}`],
       ...rows.map(([name, ms]) => [name, milliseconds(ms), (ms / budgetMs).toFixed(2)]),
     ]),
     '',
-    `Drawn: ${drawn} of ${tookMs.length} frames, ${inTime} of them in time for 60 a second.`,
+    `Drawn: ${drawn} of ${tookMs.length} frames, ${inTime} of them within the budget for 60 frames per second.`,
   ].join('\n');
 }

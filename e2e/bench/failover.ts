@@ -2,13 +2,19 @@ import type { Tab } from '../support/tabs.js';
 import type { Cluster } from './cluster.js';
 import { endOfLongestGap } from './statistics.js';
 
-/** `closed`: as its user closes it. `killed`: its process crashes, worker and all, and nobody is told. */
+/**
+ * How a tab is terminated. `closed`: the user closes it. `killed`: its process crashes, including the worker,
+ * without notifying its peers.
+ */
 export type Ending = 'closed' | 'killed';
 
-/** Commits to see before the leader's end and under the next one. */
+/** Number of commits to observe before the leader is terminated, and again under the next leader. */
 const acknowledgedAfter = 20;
 
-/** ms from each end of a leader's tab to the first commit acknowledged at another tab. */
+/**
+ * Terminates the leader's tab `count` times. Returns the milliseconds from each termination to the next
+ * commit acknowledged at another tab.
+ */
 export async function measureFailovers(
   cluster: Cluster,
   ending: Ending,
@@ -22,16 +28,21 @@ export async function measureFailovers(
   return tookMs;
 }
 
-/** `killed` does not wait: there is nobody left to answer. */
+/**
+ * Terminates a tab. For `killed`, the DevTools command is not awaited, because a crashed page cannot respond.
+ */
 async function end({ page }: Tab, ending: Ending): Promise<void> {
   if (ending === 'closed') return page.close({ runBeforeUnload: false });
   const session = await page.context().newCDPSession(page);
   const crashed = page.waitForEvent('crash');
-  session.send('Page.crash').catch(() => 'the page that should answer has crashed');
+  session.send('Page.crash').catch(() => 'the page crashed before it could respond');
   await crashed;
 }
 
-/** Ends the leader's tab. Null when it had ceased to lead just before, which makes its end no failover. */
+/**
+ * Terminates the leader's tab and returns the failover time in milliseconds. Returns null if the tab had
+ * already lost leadership.
+ */
 async function failOver(cluster: Cluster, leader: Tab, ending: Ending): Promise<number | null> {
   const observer = await cluster.follower();
   const oldLeader = await leader.id();
@@ -44,7 +55,7 @@ async function failOver(cluster: Cluster, leader: Tab, ending: Ending): Promise<
   await end(leader, ending);
   const acknowledged = await acknowledgedUnder(observer, oldLeader);
   const goesOnAtMs = endOfLongestGap(endedAtMs, acknowledged);
-  if (goesOnAtMs === null) throw new Error('nothing was acknowledged after the leader had ended');
+  if (goesOnAtMs === null) throw new Error('No commit was acknowledged after the leader was terminated.');
   if (!leader.page.isClosed()) await leader.close();
   await cluster.reopen(leader);
   return goesOnAtMs - endedAtMs;
@@ -52,12 +63,15 @@ async function failOver(cluster: Cluster, leader: Tab, ending: Ending): Promise<
 
 declare global {
   interface Window {
-    /** Times of acknowledged commits, ms since 1970; how many there were when another led; `stop` ends the loop. */
+    /**
+     * State of the observer loop: the Unix times of acknowledged commits in milliseconds, their count when
+     * the leader changed, and a flag that stops the loop.
+     */
     benchFailover?: { readonly acknowledgedMs: number[]; underNext?: number; stop: boolean };
   }
 }
 
-/** Starts a loop that puts one value after the other, and waits until it runs smoothly. */
+/** Starts a loop of sequential puts and waits until several have been acknowledged. */
 async function observe({ page }: Tab): Promise<void> {
   await page.evaluate(() => {
     const observed: Window['benchFailover'] = { acknowledgedMs: [], stop: false };
@@ -68,7 +82,7 @@ async function observe({ page }: Tab): Promise<void> {
         observed.acknowledgedMs.push(performance.timeOrigin + performance.now());
       }
     };
-    run().catch((error: unknown) => console.error(`the loop ended: ${error}`));
+    run().catch((error: unknown) => console.error(`The observer loop failed: ${error}`));
   });
   await page.waitForFunction(
     (least) => (window.benchFailover?.acknowledgedMs.length ?? 0) >= least,
@@ -82,7 +96,7 @@ async function stopObserving({ page }: Tab): Promise<void> {
   });
 }
 
-/** Waits until another leads and commits go on, and answers with the times of all acknowledgements. */
+/** Waits until commits continue under a new leader, and returns the times of all acknowledgements. */
 async function acknowledgedUnder({ page }: Tab, oldLeader: string): Promise<readonly number[]> {
   const handle = await page.waitForFunction(
     ([old, wanted]) => {

@@ -28,7 +28,7 @@ import { median, summarise } from './statistics.js';
 import { measureTelemetry } from './telemetry.js';
 import { watchedTextOf } from './telemetry-report.js';
 
-/** Progress goes to stderr: stdout is the report's alone. */
+/** Writes progress to stderr, so that stdout contains only the report. */
 function say(text: string): void {
   process.stderr.write(`${text}\n`);
 }
@@ -81,7 +81,10 @@ async function report(
   return options.json ? jsonOf(figures, options) : textOf(figures);
 }
 
-/** The reference is measured before and after the rest, since a machine is not the same all the time. */
+/**
+ * Runs the Raft benchmark. The baseline is measured before and after, because the machine's speed varies over
+ * time.
+ */
 async function measureAll(
   context: BrowserContext,
   server: RunningServer,
@@ -128,10 +131,10 @@ async function measureOrigin(
   meshMs.push(cluster.meshMs);
   await cluster.start('raft');
   await warmUp(await cluster.leader(), size);
-  say(`${origin}: commits one at a time`);
+  say(`${origin}: commit latency`);
   const leader = await measureLatency(await cluster.leader(), size);
   const follower = await measureLatency(await cluster.follower(), size);
-  say(`${origin}: commits a second`);
+  say(`${origin}: throughput`);
   const leaderLoad = await measureThroughput(await cluster.leader(), size);
   const followerLoad = await measureThroughput(await cluster.follower(), size);
   await cluster.close();

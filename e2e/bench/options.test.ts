@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { parseOptions, UsageError } from './options.js';
 
-test('raft alone means five tabs, plain text and the full size', () => {
+test('raft defaults to five tabs, plain text and the full size', () => {
   expect(parseOptions(['raft'])).toMatchObject({ json: false, tabs: 5, size: { name: 'full' } });
 });
 
-test('flags choose JSON, fewer samples and another number of tabs', () => {
+test('flags select JSON output, fewer samples and the number of tabs', () => {
   expect(parseOptions(['raft', '--json', '--quick', '--tabs', '3'])).toMatchObject({
     json: true,
     tabs: 3,
@@ -13,26 +13,26 @@ test('flags choose JSON, fewer samples and another number of tabs', () => {
   });
 });
 
-test('telemetry means twenty tabs that watch five', () => {
+test('telemetry defaults to five tabs and twenty spectators', () => {
   expect(parseOptions(['telemetry'])).toMatchObject({ what: 'telemetry', tabs: 5, watchers: 20 });
   expect(parseOptions(['telemetry', '--watchers', '8'])).toMatchObject({ watchers: 8 });
 });
 
-test('protocols means four tabs and then seven, or as many as are given', () => {
+test('protocols defaults to clusters of four and seven tabs, unless --tabs is given', () => {
   expect(parseOptions(['protocols', '--quick'])).toMatchObject({ clusters: [4, 7], size: { name: 'quick' } });
   expect(parseOptions(['protocols', '--tabs', '5'])).toMatchObject({ what: 'protocols', clusters: [5] });
   expect(parseOptions(['protocols', '--secure'])).toMatchObject({ isSecureOnly: true });
 });
 
-test('cost means five tabs', () => {
+test('cost defaults to five tabs', () => {
   expect(parseOptions(['cost'])).toMatchObject({ what: 'cost', tabs: 5 });
 });
 
-test('drawing has nothing to choose but its size', () => {
+test('drawing accepts --quick', () => {
   expect(parseOptions(['drawing', '--quick'])).toMatchObject({ what: 'drawing', size: { name: 'quick' } });
 });
 
-test('peers means five tabs and five processes of each other system, or as many as are given', () => {
+test('--peers defaults to five nodes per system, unless --tabs is given', () => {
   expect(parseOptions(['--peers'])).toMatchObject({ what: 'peers', tabs: 5, size: { name: 'full' } });
   expect(parseOptions(['--peers', '--tabs', '3', '--quick'])).toMatchObject({
     tabs: 3,
@@ -40,22 +40,22 @@ test('peers means five tabs and five processes of each other system, or as many 
   });
 });
 
-test('asking for help measures nothing', () => {
+test('returns null for -h', () => {
   expect(parseOptions(['-h'])).toBeNull();
 });
 
 test.each([
-  [['paxos'], 'say what to measure'],
-  [['raft', 'protocols'], 'say what to measure'],
-  [[], 'say what to measure'],
-  [['raft', '--peers'], 'say what to measure'],
-  [['--peers', '--tabs', '10'], 'give 3 to 9'],
-  [['raft', '--tabs', '2'], 'give 3 to 9'],
-  [['raft', '--tabs', 'many'], 'give 3 to 9'],
-  [['protocols', '--tabs', '3'], 'give 4 to 9'],
-  [['telemetry', '--watchers', '41'], 'give 1 to 40'],
+  [['paxos'], 'Specify a benchmark'],
+  [['raft', 'protocols'], 'Specify a benchmark'],
+  [[], 'Specify a benchmark'],
+  [['raft', '--peers'], 'Specify a benchmark'],
+  [['--peers', '--tabs', '10'], 'expected 3 to 9'],
+  [['raft', '--tabs', '2'], 'expected 3 to 9'],
+  [['raft', '--tabs', 'many'], 'expected 3 to 9'],
+  [['protocols', '--tabs', '3'], 'expected 4 to 9'],
+  [['telemetry', '--watchers', '41'], 'expected 1 to 40'],
   [['raft', '--fast'], '--fast'],
-])('%j is refused with what to give instead', (args, said) => {
+])('rejects %j with a usage error', (args, said) => {
   expect(() => parseOptions(args)).toThrow(UsageError);
   expect(() => parseOptions(args)).toThrow(said);
 });

@@ -2,20 +2,23 @@ import { parseArgs } from 'node:util';
 
 type Common = {
   readonly json: boolean;
-  /** How much of everything is measured. */
+  /** Sample counts and durations. */
   readonly size: BenchSize;
 };
 
 export type RaftOptions = Common & { readonly what: 'raft'; readonly tabs: number };
 
-/** `clusters`: of how many tabs, one after the other. `isSecureOnly`: on plain http nothing is measured, which takes half the time. */
+/**
+ * Options of the protocol comparison. `clusters` lists the cluster sizes to measure. `isSecureOnly` skips
+ * plain HTTP, which halves the running time.
+ */
 export type ProtocolsOptions = Common & {
   readonly what: 'protocols';
   readonly clusters: readonly number[];
   readonly isSecureOnly: boolean;
 };
 
-/** `watchers`: tabs that watch. */
+/** Options of the telemetry benchmark. `watchers` is the number of spectator tabs. */
 export type TelemetryOptions = Common & {
   readonly what: 'telemetry';
   readonly tabs: number;
@@ -39,7 +42,10 @@ export type BenchOptions =
 export type BenchSize = {
   readonly name: 'full' | 'quick';
   readonly warmUp: number;
-  /** Load before commits are measured: a browser takes some seconds to compile a hot path in every tab's process. */
+  /**
+   * Duration of the load before commits are measured. Each tab's process takes a few seconds to compile the
+   * hot paths.
+   */
   readonly warmUpMs: number;
   readonly roundTrips: number;
   readonly commits: number;
@@ -47,56 +53,56 @@ export type BenchSize = {
   readonly throughputRepeats: number;
   readonly failovers: number;
   readonly meshes: number;
-  /** For how long it is watched what tabs cost. */
+  /** Duration of each CPU cost measurement. */
   readonly costMs: number;
   readonly drawnFrames: number;
 };
 
-/** What the command line got wrong; the message says what to give. */
+/** Thrown for invalid command-line arguments. The message describes the expected ones. */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
 export const usage = `npm run bench -- raft [--tabs N] [--quick] [--json]
 
-Measures a cluster of N tabs (3 to 9, 5 if not given) in a real Chromium, with its own references in the same run.
-  --quick  fewer samples
-  --json   the figures as JSON on stdout
+Measures a Raft cluster of N tabs (3 to 9, default 5) in Chromium, with baselines from the same run.
+  --quick  take fewer samples
+  --json   print the results as JSON
 
 npm run bench -- protocols [--tabs N] [--secure] [--quick] [--json]
 
-Measures Raft, Multi-Paxos, ZAB and PBFT, also with tentative execution, side by side on N tabs (4 to 9; 4 and then 7 if
-not given), on a secure origin and on plain http, each against the round trip to as many tabs as its quorum has.
-  --secure  on the secure origin alone
+Compares Raft, Multi-Paxos, ZAB, PBFT and PBFT with tentative execution on N tabs (4 to 9, default 4 and then 7), on a
+secure origin and on plain HTTP. Each protocol is measured against the raw round trip to its quorum.
+  --secure  measure only the secure origin
 
 npm run bench -- relay [--json]
 
-Measures commits through the server's relay against direct links in the same run.
+Compares commits through the server's relay with commits over direct links.
 
 npm run bench -- telemetry [--tabs N] [--watchers N] [--quick] [--json]
 
-Measures what N tabs that watch (20 if not given) cost the commits of a cluster, against none in the same run.
+Measures how spectator tabs (default 20) affect a cluster's commit latency.
 
 npm run bench -- cost [--tabs N] [--quick] [--json]
 
-Measures the processor time of each of N tabs (3 to 9, 5 if not given) by threads, with one of them visible and with all,
-with nothing to do and with 100 commands a second. On Linux.
+Measures the CPU time per thread of N tabs (3 to 9, default 5), with one or all of them visible, when idle and at
+100 commands per second. Linux only.
 
 npm run bench -- drawing [--quick] [--json]
 
-Measures what a frame of the Stage takes the main thread, of 30 nodes of gossip and their recorded trace.
+Measures the main-thread time per frame of the cluster view, on a recorded trace of 30 gossip nodes.
 
 npm run bench -- --peers [--tabs N] [--quick] [--json]
 
-Measures Raft beside etcd and ZAB beside ZooKeeper: N tabs, one of them visible, and N processes (3 to 9, 5 if not given).
-Needs Debian's packages etcd-server and zookeeper; neither has to run.
+Compares Raft with etcd and ZAB with ZooKeeper: N tabs, one of them visible, against N processes (3 to 9, default 5).
+Requires the Debian packages etcd-server and zookeeper; their services do not need to be running.
 
 npm run bench -- detector [--help]: the failure detector, in virtual time
-npm run bench -- detector-live [--help]: the same in real browsers
-npm run bench -- back [--help]: going back to a moment of the last ten minutes
-npm run bench -- campus [--help]: 200 rooms of 25 on two servers with Redis, one of which is killed
-npm run bench -- gossip [--help]: gossip broadcast among up to 10,000 nodes, in virtual time
-npm run bench -- figure-16 [--help]: for how long Raft has no leader after a crash, in virtual time`;
+npm run bench -- detector-live [--help]: the failure detector, in real browsers
+npm run bench -- back [--help]: seeking within the last ten minutes of a run
+npm run bench -- campus [--help]: 200 rooms of 25 tabs on two servers with Redis, one of which is killed
+npm run bench -- gossip [--help]: gossip broadcast with up to 10,000 nodes, in virtual time
+npm run bench -- figure-16 [--help]: how long Raft has no leader after a crash, in virtual time`;
 
 export const sizes: { readonly [name in BenchSize['name']]: Omit<BenchSize, 'name'> } = {
   full: {
@@ -125,7 +131,9 @@ export const sizes: { readonly [name in BenchSize['name']]: Omit<BenchSize, 'nam
   },
 };
 
-/** Null when help was asked for. Throws `UsageError`. */
+/**
+ * Parses the command line. Returns null if help was requested, and throws `UsageError` for invalid arguments.
+ */
 export function parseOptions(args: readonly string[]): BenchOptions | null {
   const { values, positionals } = parse(args);
   if (values.help) return null;
@@ -137,7 +145,7 @@ export function parseOptions(args: readonly string[]): BenchOptions | null {
       return { ...common, what, tabs: numberOf('tabs', values.tabs ?? '5', 3, 9) };
     if (what === 'drawing') return { ...common, what };
     if (what === 'protocols') {
-      // Below four nobody may lie.
+      // PBFT needs four replicas to tolerate a Byzantine one.
       const clusters = values.tabs === undefined ? [4, 7] : [numberOf('tabs', values.tabs, 4, 9)];
       return { ...common, what, clusters, isSecureOnly: values.secure };
     }
@@ -147,14 +155,14 @@ export function parseOptions(args: readonly string[]): BenchOptions | null {
     }
   }
   throw new UsageError(
-    `say what to measure: raft, protocols, telemetry, cost, drawing, --peers, detector or gossip\n\n${usage}`,
+    `Specify a benchmark: raft, protocols, telemetry, cost, drawing, --peers, detector or gossip\n\n${usage}`,
   );
 }
 
 function numberOf(name: string, given: string, min: number, max: number): number {
   const number = Number(given);
   if (!Number.isInteger(number) || number < min || number > max)
-    throw new UsageError(`--${name} ${given}: give ${min} to ${max}`);
+    throw new UsageError(`--${name} ${given}: expected ${min} to ${max}`);
   return number;
 }
 

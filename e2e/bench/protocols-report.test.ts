@@ -25,7 +25,7 @@ function runOf(kind: Kind, origin: RunFigures['origin'], commitMs: number, perSe
   };
 }
 
-/** Raw quorum round trips of 1 ms for Raft, 2 ms for PBFT. */
+/** Builds a cluster result with raw quorum round trips of 1 ms for Raft and 2 ms for PBFT. */
 function clusterOf(tabs: number, runs: readonly RunFigures[]): ClusterFigures {
   const quorums = {
     majority: { quorum: 4, ...summarise([1]) },
@@ -36,20 +36,20 @@ function clusterOf(tabs: number, runs: readonly RunFigures[]): ClusterFigures {
 
 const verdicts = (cluster: ClusterFigures) => aimsIn([cluster]).map(({ met }) => met);
 
-test('four tabs on a secure origin are held against the round trip to PBFT’s quorum, and against 3,000 a second', () => {
+test('checks four tabs on a secure origin against the PBFT latency ratio and 3,000 commits per second', () => {
   const runs = [runOf('pbft', 'opfs', 10, 3_000), runOf('tentative', 'opfs', 8, 1)];
   expect(verdicts(clusterOf(4, runs))).toEqual([true, true, true]);
   const slow = [runOf('pbft', 'opfs', 10.1, 2_999), runOf('tentative', 'opfs', 8.1, 1)];
   expect(verdicts(clusterOf(4, slow))).toEqual([false, false, false]);
 });
 
-test('nothing is aimed for with Raft, on plain http, or with more tabs', () => {
+test('has no targets for Raft, for plain HTTP or for larger clusters', () => {
   const elsewhere = [runOf('raft', 'opfs', 1, 1), runOf('pbft', 'indexeddb', 1, 1)];
   expect(verdicts(clusterOf(4, elsewhere))).toEqual([]);
   expect(verdicts(clusterOf(7, [runOf('pbft', 'opfs', 1, 1)]))).toEqual([]);
 });
 
-test('each protocol’s commits are given in round trips to its own quorum', () => {
+test("reports each protocol's latency as a multiple of the round trip to its own quorum", () => {
   const runs = [runOf('raft', 'opfs', 3, 1), runOf('pbft', 'indexeddb', 12, 1_234)];
   const lines = protocolsTextOf({ machine, size: 'full', clusters: [clusterOf(7, runs)] }).split('\n');
   expect(lines).toContainEqual(
@@ -61,7 +61,7 @@ test('each protocol’s commits are given in round trips to its own quorum', () 
   );
 });
 
-test('a run says that its leaders changed when they did', () => {
+test('mentions leader changes only if there were any', () => {
   const run = runOf('pbft', 'opfs', 10, 1);
   const restless = { ...run, other: { ...run.other, elections: 2 } };
   const textOf = (given: RunFigures) =>

@@ -10,11 +10,14 @@ import {
   tableOfLines,
 } from './report-parts.js';
 
-/** All that order commands, and PBFT that answers once a request has prepared. */
+/**
+ * The benchmarked variants: every protocol that orders commands, and PBFT with tentative execution, which
+ * replies once a request is prepared.
+ */
 export const kinds = ['raft', 'multi-paxos', 'zab', 'pbft', 'tentative'] as const;
 export type Kind = (typeof kinds)[number];
 
-/** How many a protocol waits for: all but PBFT for a majority. */
+/** The quorum that a protocol waits for. All protocols except PBFT use a majority. */
 export type QuorumKind = 'majority' | 'byzantine';
 export const quorumKindOf = (kind: Kind): QuorumKind =>
   kind === 'pbft' || kind === 'tentative' ? 'byzantine' : 'majority';
@@ -25,7 +28,10 @@ export type ProtocolsFigures = {
   readonly clusters: readonly ClusterFigures[];
 };
 
-/** What is aimed for on a secure origin: commits against the raw round trip to as many tabs as make PBFT's quorum. */
+/**
+ * Performance targets on a secure origin. `commitRatio` is the commit latency divided by the raw round trip
+ * to a PBFT quorum.
+ */
 export const targets = { tabs: 4, commitRatio: { pbft: 5, tentative: 4 }, perSecond: 3_000 } as const;
 
 const kindNames: { readonly [kind in Kind]: string } = {
@@ -36,20 +42,26 @@ const kindNames: { readonly [kind in Kind]: string } = {
   tentative: 'PBFT, tentative execution',
 };
 
-/** The report as plain text: what is aimed for, then a table for each size of cluster. Durations are medians. */
+/**
+ * Formats the comparison as plain text: the targets first, then one table per cluster size. Durations are
+ * medians.
+ */
 export function protocolsTextOf(figures: ProtocolsFigures): string {
   const { machine, size, clusters } = figures;
   const aims = aimsIn(clusters);
   return [
-    `The protocols side by side, ${size} run, ${machine.date}`,
+    `Protocol comparison, ${size} run, ${machine.date}`,
     placeOf(machine),
-    'The tab in front draws the Stage all the time; disks are real. Durations are medians.',
+    'The foreground tab renders the cluster view throughout; disks are real. Durations are medians.',
     ...(aims.length > 0 ? ['', ...tableOfLines(aims)] : []),
     ...clusters.flatMap((cluster) => ['', ...clusterText(cluster)]),
   ].join('\n');
 }
 
-/** None where no cluster of the size that something is aimed for at was measured. */
+/**
+ * Compares the results with the targets. Returns no rows if the cluster size that has targets was not
+ * measured.
+ */
 export function aimsIn(clusters: readonly ClusterFigures[]): readonly Line[] {
   return clusters
     .filter(({ tabs }) => tabs === targets.tabs)
@@ -74,7 +86,7 @@ function aimsOf({ kind, leader, perSecond: reached }: RunFigures, quorumMs: numb
   };
   if (kind === 'tentative') return [commit];
   const load = {
-    name: `${kindNames[kind]}: commits a second`,
+    name: `${kindNames[kind]}: commits per second`,
     figure: perSecond(reached),
     more: '',
     ratio: '',
@@ -84,7 +96,7 @@ function aimsOf({ kind, leader, perSecond: reached }: RunFigures, quorumMs: numb
   return [commit, load];
 }
 
-/** A table of one size of cluster, below what its quorums take. */
+/** Formats the table for one cluster size, headed by its raw quorum round trips. */
 export function clusterText({ tabs, quorums, runs }: ClusterFigures): readonly string[] {
   const { majority, byzantine } = quorums;
   const reference = ({ quorum, p50, p95 }: typeof majority): string =>
@@ -108,12 +120,12 @@ export function clusterText({ tabs, quorums, runs }: ClusterFigures): readonly s
   });
   return [
     `${tabs} tabs. Raw round trip to a majority, ${reference(majority)}; to PBFT's quorum, ${reference(byzantine)}`,
-    ...aligned([[...header, 'messages a commit', 'bytes a commit', ''], ...rows]),
+    ...aligned([[...header, 'messages per commit', 'bytes per commit', ''], ...rows]),
   ];
 }
 
 function changes(count: number): string {
-  return count === 0 ? '' : `leaders changed ${count} times meanwhile`;
+  return count === 0 ? '' : `leaders changed ${count} times during the run`;
 }
 
 export function protocolsJsonOf(figures: ProtocolsFigures): string {

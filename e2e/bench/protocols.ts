@@ -16,18 +16,21 @@ import { collectConnections, type Sent, sentDuring } from './traffic.js';
 export type RunFigures = {
   readonly kind: Kind;
   readonly origin: Origin;
-  /** ms of one put at a time, from the leader's (the primary's) tab and from another's. */
+  /**
+   * Latency of sequential puts in milliseconds, from the leader's (or primary's) tab. `other` is the same
+   * from another tab.
+   */
   readonly leader: Summary & { readonly elections: number };
   readonly other: Summary & { readonly elections: number };
-  /** What all tabs together sent for each put of the leader's tab, telemetry left out. */
+  /** Total traffic of all tabs per put from the leader's tab, excluding telemetry. */
   readonly sentPerCommit: Sent;
-  /** 256 puts in flight from the leader's tab, whose client sends many in one request. */
+  /** Commits per second with 256 puts in flight from the leader's tab, whose client batches them. */
   readonly perSecond: number;
 };
 
 export type ClusterFigures = {
   readonly tabs: number;
-  /** The raw round trip to a quorum, the sender counted. */
+  /** Raw round-trip time to each kind of quorum. The quorum size includes the sender. */
   readonly quorums: { readonly [kind in QuorumKind]: Summary & { readonly quorum: number } };
   readonly runs: readonly RunFigures[];
 };
@@ -35,8 +38,8 @@ export type ClusterFigures = {
 type Say = (text: string) => void;
 
 /**
- * A busy machine must not change leaders: it is commits that are compared. And a replica that leaves its view alone, because
- * it had to wait for a second, would be missing from then on.
+ * A long timeout, so that a busy machine does not cause view changes. A replica that left the view on its own
+ * after a one-second stall would be missing for the rest of the measurement.
  */
 const patientViews = { viewTimeoutMs: 10_000 } as const;
 
@@ -50,7 +53,7 @@ const started: {
   tentative: { protocol: 'pbft', options: { ...patientViews, tentativeExecution: true } },
 };
 
-/** Clusters of each size, on both origins: each kind in tabs of its own. */
+/** Measures every protocol variant for each cluster size and origin, each in fresh tabs. */
 export async function measureProtocols(
   context: BrowserContext,
   server: RunningServer,
@@ -62,7 +65,7 @@ export async function measureProtocols(
   const origins: readonly Origin[] = isSecureOnly ? ['opfs'] : ['opfs', 'indexeddb'];
   const measured: ClusterFigures[] = [];
   for (const tabs of clusters) {
-    // Before and after the rest, since a machine is not the same all the time.
+    // Measure the baseline before and after, because the machine's speed varies over time.
     const before = await measureReferences(context, tabs, size);
     const runs: RunFigures[] = [];
     for (const origin of origins) {
@@ -83,7 +86,7 @@ export async function measureProtocols(
     });
     const quorums = { majority: pooled('majority'), byzantine: pooled('byzantine') };
     const cluster = { tabs, quorums, runs };
-    // All of it comes at the end, which may be half an hour away.
+    // Print each table now, because the full report may be half an hour away.
     say(clusterText(cluster).join('\n'));
     measured.push(cluster);
   }
@@ -92,7 +95,10 @@ export async function measureProtocols(
 
 const quorumOf = { majority, byzantine: byzantineQuorum } as const;
 
-/** ms of raw round trips; where both quorums are of one size, they are the same ones. */
+/**
+ * Measures raw quorum round trips in milliseconds. If both quorums have the same size, they share one
+ * measurement.
+ */
 async function measureReferences(
   context: BrowserContext,
   tabs: number,

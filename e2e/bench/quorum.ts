@@ -6,28 +6,28 @@ import { type Calls, callOn, type Evaluates, serveHarness } from '../support/har
 import { until } from './detector/room.js';
 import type { BenchSize } from './options.js';
 
-/** What the same browser and mesh do without a protocol and without a disk; ms. */
+/** Baseline measurements of the browser and mesh without a protocol. Durations are in milliseconds. */
 export type RawFigures = {
   readonly roundTripMs: readonly number[];
   readonly workerRoundTripMs: readonly number[];
   readonly quorumMs: readonly number[];
-  /** Of one record appended to a file in OPFS and flushed, by a worker that does nothing else. */
+  /** Time to append one record to an OPFS file and flush it, in an otherwise idle worker. */
   readonly flushMs: readonly number[];
   readonly valuesPerSecond: number;
 };
 
-/** About an AppendEntries with one value of 64 bytes. */
+/** Approximate size of an AppendEntries message with one 64-byte value. */
 export const frameBytes = 192;
 const valuesPerFrame = 64;
 const valueBytes = 64;
 const framesInFlight = 4;
 
-/** Measures the links and the bare replication loop between so many tabs, in pages of its own. */
+/** Measures raw link latency and a bare replication loop between `tabs` dedicated pages. */
 export function measureRaw(context: BrowserContext, tabs: number, size: BenchSize): Promise<RawFigures> {
   return withRawMesh(context, tabs, (call, peers) => measureFrom(call, peers, size));
 }
 
-/** The ms of round trips between so many tabs, for each of these quorums, the sender counted, as `measureRaw` has them for a majority. */
+/** Measures raw round trips in milliseconds for each of the given quorum sizes, which include the sender. */
 export function measureQuorums(
   context: BrowserContext,
   tabs: number,
@@ -41,10 +41,12 @@ export function measureQuorums(
   });
 }
 
-/** A page of Playwright or of Puppeteer. */
+/** A Playwright or Puppeteer page. */
 type RawPage = Evaluates & { goto(url: string): Promise<unknown>; close(): Promise<void> };
 
-/** Does this with the first of so many linked pages of one browser, which have the product's mesh and nothing else of it. */
+/**
+ * Opens `tabs` linked pages that contain only Quorate's mesh, runs `measure` on the first and closes them.
+ */
 export async function withRawMesh<Page extends RawPage, Result>(
   browser: { newPage(): Promise<Page> },
   tabs: number,
@@ -65,7 +67,7 @@ export async function withRawMesh<Page extends RawPage, Result>(
       await until(async () => (await call('linksUp')) === tabs - 1, 'the links are up');
     const [first] = calls;
     const [, ...peers] = ids;
-    if (first === undefined) throw new Error('no tab');
+    if (first === undefined) throw new Error('Expected at least one tab.');
     return await measure(first, peers, pages);
   } finally {
     await Promise.all(pages.map((page) => page.close()));
@@ -73,7 +75,10 @@ export async function withRawMesh<Page extends RawPage, Result>(
   }
 }
 
-/** One frame to all, until a quorum has answered; the sender's own vote takes no time here. */
+/**
+ * Sends one frame to all peers and measures the time until a quorum has responded. The sender's own vote
+ * takes no time.
+ */
 async function measureQuorum(
   call: Calls<Harness>,
   peers: readonly string[],
@@ -85,10 +90,15 @@ async function measureQuorum(
   return (await call('rounds', { ...job, rounds: roundTrips })).tookMs;
 }
 
-/** What the loop does when a majority, with the sender, has to have each frame on its disk. */
+/**
+ * Results of the bare replication loop when a majority, including the sender, must write each frame to disk.
+ */
 export type DurableFigures = { readonly tookMs: readonly number[]; readonly valuesPerSecond: number };
 
-/** One frame at a time, and as many values in flight as our own clusters have then. The sender's page is in front. */
+/**
+ * Measures the durable replication loop: latency with one frame at a time, then throughput with as many
+ * values in flight as the cluster benchmark uses. The sender's page is in the foreground.
+ */
 export function measureDurable(
   context: BrowserContext,
   tabs: number,

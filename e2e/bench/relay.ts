@@ -13,8 +13,8 @@ import { median } from './statistics.js';
 
 const usage = `npm run bench -- relay [--json]
 
-Five tabs run Raft, by turns over WebRTC and through the server's relay, three times each. Measures the leader's commits one at a
-time, its commits a second, and how long a tab waits for its first link from when it calls the server.`;
+Runs Raft on five tabs, alternately over WebRTC and through the server's relay, three times each. Measures commit latency
+and throughput at the leader, and the time from connecting to the server until a tab has its first link.`;
 
 const names = ['jun', 'minji', 'tomas', 'lea'];
 const rounds = 3;
@@ -23,7 +23,7 @@ const size = { name: 'quick', ...sizes.quick } as const;
 type Path = 'direct' | 'relayed';
 type Figures = { readonly linkMs: number; readonly commitMs: number; readonly perSecond: number };
 
-/** To run in a page before its own scripts: WebRTC finds no way, as where a Wi-Fi keeps devices apart. */
+/** Init script that makes direct WebRTC connections fail, as on a Wi-Fi network with client isolation. */
 function isolate(): void {
   window.RTCPeerConnection = class extends RTCPeerConnection {
     constructor(configuration?: RTCConfiguration) {
@@ -32,7 +32,9 @@ function isolate(): void {
   };
 }
 
-/** To run in a page before its own scripts: measures from when it calls its server until it has a link. */
+/**
+ * Init script that measures the time from connecting to the signaling server until the first link is open.
+ */
 function measureLink(): void {
   window.WebSocket = class extends WebSocket {
     constructor(url: string | URL) {
@@ -50,7 +52,8 @@ function measureLink(): void {
 
 async function measure(url: string, path: Path): Promise<Figures> {
   const { args = [], executablePath = chromium.executablePath() } = browserOptions();
-  // Playwright has every frame of a WebSocket copied to itself, which only the relay would pay for.
+  // Use Puppeteer, because Playwright copies every WebSocket frame to itself, which would slow down only the
+  // relay.
   const userDataDir = await mkdtemp(`${import.meta.dirname}/profile-`);
   const browser = await puppeteer.launch({ args, executablePath, userDataDir, networkEnabled: false });
   const open = async (query: string): Promise<Tab> => {
@@ -95,7 +98,7 @@ function textOf(measured: Readonly<Record<Path, readonly Figures[]>>): string[] 
     `${' '.repeat(22)}   direct  relayed    ratio`,
     line('first link, ms', 'linkMs', 0),
     line('commit p50, ms', 'commitMs', 1),
-    line('commits a second', 'perSecond', 0),
+    line('commits per second', 'perSecond', 0),
   ];
 }
 

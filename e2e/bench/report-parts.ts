@@ -4,7 +4,7 @@ export type Origin = 'opfs' | 'indexeddb';
 
 export const originNames = { opfs: 'http://localhost, OPFS', indexeddb: 'plain http, IndexedDB' } as const;
 
-/** One figure of a table. `met` is null where nothing is aimed for. */
+/** One row of a benchmark report. `met` is null if the row has no target. */
 export type Line = {
   readonly name: string;
   readonly figure: string;
@@ -14,11 +14,11 @@ export type Line = {
   readonly met: boolean | null;
 };
 
-/** A line for each figure, beside what is aimed for. */
+/** Formats the rows as a table that shows each result beside its target. */
 export function tableOfLines(lines: readonly Line[]): readonly string[] {
   const verdict = { true: 'met', false: 'MISSED', null: '' };
   return aligned([
-    ['', 'figure', '', 'ratio', 'target', ''],
+    ['', 'result', '', 'ratio', 'target', ''],
     ...lines.map(({ name, figure, more, ratio, target, met }) => [
       name,
       figure,
@@ -30,7 +30,7 @@ export function tableOfLines(lines: readonly Line[]): readonly string[] {
   ]);
 }
 
-/** Pads the cells, so that columns stand below each other. */
+/** Pads the cells so that the columns line up, and returns one string per row. */
 export function aligned(rows: readonly (readonly string[])[]): readonly string[] {
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
   return rows.map((row) =>
@@ -45,7 +45,7 @@ export const milliseconds = (ms: number): string => `${ms < 100 ? ms.toFixed(1) 
 export const percent = (share: number): string => `${Math.round(100 * share)} %`;
 export const perSecond = (count: number): string => `${Math.round(count).toLocaleString('en-US')}/s`;
 
-/** Where it was measured, in one line. */
+/** Describes the benchmark machine in one line. */
 export function placeOf({ browser, cores, cpu, memoryGiB, system, node, loadBefore }: Machine): string {
   return `${browser} on ${cores} cores (${cpu}), ${memoryGiB} GiB, ${system}, Node ${node}; load before ${loadBefore.toFixed(2)}`;
 }

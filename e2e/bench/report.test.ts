@@ -52,27 +52,27 @@ function met(given: Figures, start: string): readonly (boolean | null)[] {
     .map((line) => line.met);
 }
 
-test('a commit is held against the quorum round trip of its run, by the factor of its disk', () => {
+test('checks commit latency against a multiple of the quorum round trip that depends on the disk', () => {
   expect(met(figures(), 'commit from the leader')).toEqual([true, true]);
   const slow = figures({ origins: [originOf('opfs', 3.5, 1), originOf('indexeddb', 7.1, 1)] });
   expect(met(slow, 'commit from the leader')).toEqual([false, false]);
 });
 
-test('throughput is held against a number of its own, and met at exactly that', () => {
-  expect(met(figures(), 'commits a second, 256 in flight at the leader')).toEqual([true, false]);
+test('checks throughput against an absolute target, which is met at exactly that value', () => {
+  expect(met(figures(), 'commits per second, 256 in flight at the leader')).toEqual([true, false]);
 });
 
-test('failover is judged by its median, and shows the worst beside it', () => {
+test('checks the median failover time and also shows the worst', () => {
   expect(met(figures(), 'failover')).toEqual([true, false]);
   expect(linesOf(figures()).find(({ name }) => name.includes('closed'))?.more).toBe('worst 800 ms of 3');
 });
 
-test('what is for information only is neither met nor missed', () => {
+test('gives no verdict for rows without a target', () => {
   expect(met(figures(), 'commit from another tab')).toEqual([null, null]);
   expect(met(figures(), 'raw')).toEqual([null, null, null, null, null]);
 });
 
-test('the text says where it was measured, and that leaders changed when they did', () => {
+test('describes the machine, and mentions leader changes only if there were any', () => {
   const calm = textOf(figures());
   expect(calm).toContain('Chromium 1 on 2 cores (a processor)');
   expect(calm).not.toContain('Leaders changed');

@@ -14,7 +14,10 @@ import type { Summary } from './statistics.js';
 export type OriginFigures = {
   readonly origin: Origin;
   readonly meshMs: readonly number[];
-  /** ms of one put at a time, from the leader's tab and from another's. */
+  /**
+   * Latency of sequential puts in milliseconds, from the leader's tab. `follower` is the same from another
+   * tab.
+   */
   readonly leader: Summary & { readonly elections: number };
   readonly follower: Summary & { readonly elections: number };
   readonly leaderPerSecond: number;
@@ -36,21 +39,21 @@ export type Figures = {
   readonly failoverMs: { readonly closed: Summary; readonly killed: Summary };
 };
 
-/** What is aimed for, from the project's requirements. */
+/** Performance targets from the project's requirements. */
 export const targets = {
   commitRatio: { opfs: 1.7, indexeddb: 3.5 },
   commitsPerSecond: 8_000,
   failoverMs: 500,
 } as const;
 
-/** The table's lines: each figure beside what is aimed for. */
+/** Builds the report's rows, each with a result and its target. */
 export function linesOf({ raw, origins, failoverMs }: Figures): readonly Line[] {
   return [
     plain('raw round trip, page to page', raw.roundTripMs),
     plain('raw round trip, worker to worker', raw.workerRoundTripMs),
     plain('raw quorum round trip, no disk', raw.quorumMs),
     plain('raw write and flush, OPFS', raw.flushMs),
-    { ...bare('raw values a second'), figure: perSecond(raw.valuesPerSecond) },
+    { ...bare('raw values per second'), figure: perSecond(raw.valuesPerSecond) },
     ...origins.flatMap((figures) => linesOfOrigin(figures, raw.quorumMs.p50)),
     failoverLine('failover, leader closed', failoverMs.closed),
     failoverLine('failover, leader killed', failoverMs.killed),
@@ -74,13 +77,13 @@ function linesOfOrigin(figures: OriginFigures, quorumMs: number): readonly Line[
       ratio: `${(follower.p50 / quorumMs).toFixed(2)} x quorum`,
     },
     {
-      ...bare(`commits a second, 256 in flight at the leader's tab, ${where}`),
+      ...bare(`commits per second, 256 in flight at the leader's tab, ${where}`),
       figure: perSecond(figures.leaderPerSecond),
       target: `>= ${perSecond(targets.commitsPerSecond)}`,
       met: figures.leaderPerSecond >= targets.commitsPerSecond,
     },
     {
-      ...bare(`commits a second, 256 in flight at another tab, ${where}`),
+      ...bare(`commits per second, 256 in flight at another tab, ${where}`),
       figure: perSecond(figures.followerPerSecond),
     },
     {
@@ -110,7 +113,7 @@ function bare(name: string): Line {
   return { name, figure: '', more: '', ratio: '', target: '', met: null };
 }
 
-/** The whole report as plain text. Durations are medians. */
+/** Formats the whole report as plain text. Durations are medians. */
 export function textOf(figures: Figures): string {
   const { machine, tabs, size, origins } = figures;
   const elections = origins.reduce(
@@ -120,7 +123,7 @@ export function textOf(figures: Figures): string {
   const head = [
     `Raft on ${tabs} tabs, ${size} run, ${machine.date}`,
     placeOf(machine),
-    'The tab in front draws the Stage all the time; disks are real; Raft has its default options. Durations are medians.',
+    'The foreground tab renders the cluster view throughout; disks are real; Raft uses its default options. Durations are medians.',
     ...(elections > 0 ? [`Leaders changed ${elections} times while commits were measured.`] : []),
   ];
   return [...head, '', ...tableOfLines(linesOf(figures))].join('\n');

@@ -2,44 +2,44 @@ import { describe, expect, test } from 'vitest';
 import { endOfLongestGap, median, quantile, summarise } from './statistics.js';
 
 describe('quantile', () => {
-  test('lies between the two nearest samples, whatever their order', () => {
+  test('interpolates between the two nearest samples, in any input order', () => {
     expect(quantile([4, 1, 3, 2], 0.5)).toBe(2.5);
     expect(quantile([30, 10, 20], 0.25)).toBe(15);
   });
 
-  test('of 0 and 1 is the least and the greatest sample', () => {
+  test('returns the minimum for 0 and the maximum for 1', () => {
     expect(quantile([7, 3, 5], 0)).toBe(3);
     expect(quantile([7, 3, 5], 1)).toBe(7);
   });
 
-  test('sorts by size, not by text, and leaves the samples as they are', () => {
+  test('sorts numerically and does not modify its input', () => {
     const samples = [10, 9, 100];
     expect(median(samples)).toBe(10);
     expect(samples).toEqual([10, 9, 100]);
   });
 
-  test('of nothing, or of no fraction, is an error that says so', () => {
+  test('throws for no samples or an invalid fraction', () => {
     expect(() => quantile([], 0.5)).toThrow('no samples');
     expect(() => quantile([1], 95)).toThrow('from 0 to 1');
     expect(() => quantile([1], Number.NaN)).toThrow('from 0 to 1');
   });
 });
 
-test('a summary holds the percentiles of a hundred and one samples at their very ranks', () => {
+test('summarise returns the exact percentiles of the numbers 0 to 100', () => {
   const samples = Array.from({ length: 101 }, (_, i) => i);
   expect(summarise(samples)).toEqual({ count: 101, p50: 50, p95: 95, p99: 99, min: 0, max: 100 });
 });
 
 describe('endOfLongestGap', () => {
-  test('passes over what was still acknowledged just after the kill', () => {
+  test('ignores acknowledgements that arrive just after the kill', () => {
     expect(endOfLongestGap(100, [90, 104, 110, 395, 401, 420])).toBe(395);
   });
 
-  test('counts the time from the beginning to the first event', () => {
+  test('counts the gap between the start and the first event', () => {
     expect(endOfLongestGap(100, [400, 410, 500])).toBe(400);
   });
 
-  test('is null where nothing came afterwards', () => {
+  test('returns null if no event follows the start', () => {
     expect(endOfLongestGap(100, [20, 100])).toBeNull();
   });
 });

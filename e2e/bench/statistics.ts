@@ -1,4 +1,4 @@
-/** What a sample of durations comes to; all in the sample's own unit. */
+/** Summary statistics of a set of durations, in the unit of the samples. */
 export type Summary = {
   readonly count: number;
   readonly p50: number;
@@ -9,12 +9,12 @@ export type Summary = {
 };
 
 /**
- * The value below which a `fraction` (0 to 1) of the samples lies, interpolated between the two nearest. Throws
- * `RangeError` for no samples and for a fraction outside.
+ * Returns the quantile at `fraction` (0 to 1), interpolating between the two nearest samples. Throws
+ * `RangeError` if there are no samples or the fraction is out of range.
  */
 export function quantile(samples: readonly number[], fraction: number): number {
-  if (samples.length === 0) throw new RangeError('no samples: measure at least one');
-  if (!(fraction >= 0 && fraction <= 1)) throw new RangeError(`fraction ${fraction}: give one from 0 to 1`);
+  if (samples.length === 0) throw new RangeError('Cannot compute a quantile: there are no samples.');
+  if (!(fraction >= 0 && fraction <= 1)) throw new RangeError(`The fraction must be from 0 to 1, but is ${fraction}.`);
   const sorted = samples.toSorted((a, b) => a - b);
   const at = fraction * (sorted.length - 1);
   const below = sorted[Math.floor(at)] ?? 0;
@@ -26,7 +26,7 @@ export function median(samples: readonly number[]): number {
   return quantile(samples, 0.5);
 }
 
-/** Throws `RangeError` for no samples. */
+/** Computes the count, percentiles, minimum and maximum. Throws `RangeError` if there are no samples. */
 export function summarise(samples: readonly number[]): Summary {
   return {
     count: samples.length,
@@ -38,7 +38,10 @@ export function summarise(samples: readonly number[]): Summary {
   };
 }
 
-/** The end of the longest time without an event; the first begins at `from`. Null where there are no events after it. */
+/**
+ * Returns the time of the event that ends the longest gap between events, where the first gap starts at
+ * `from`. Returns null if no event follows `from`.
+ */
 export function endOfLongestGap(from: number, times: readonly number[]): number | null {
   let before = from;
   let longest = Number.NEGATIVE_INFINITY;

@@ -2,7 +2,10 @@ import type { Machine } from './browser.js';
 import { aligned, milliseconds, percent, placeOf } from './report-parts.js';
 import type { TelemetryFigures } from './telemetry.js';
 
-/** The report as plain text: a line for each state of the room, held against the first. */
+/**
+ * Formats the telemetry report as plain text, with one line per room state and ratios relative to the first
+ * state.
+ */
 export function watchedTextOf({
   machine,
   tabs,
@@ -21,8 +24,8 @@ export function watchedTextOf({
     'cores busy',
     'leader’s page',
     'its links',
-    'telemetry a voter',
-    'all else a voter',
+    'telemetry per voter',
+    'other traffic per voter',
   ];
   const rows = states.map(({ name, commits, busy, leaderBusy, bulk, other, links }) => [
     name,

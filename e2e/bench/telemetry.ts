@@ -7,15 +7,18 @@ import type { BenchSize, TelemetryOptions } from './options.js';
 import { type Summary, summarise } from './statistics.js';
 import { collectConnections, type Sent, sentBy } from './traffic.js';
 
-/** One state of the room, and what a commit took in it. */
+/** The commit latency and load measured in one room state. */
 export type WatchedFigures = {
   readonly name: string;
   readonly commits: Summary & { readonly elections: number };
-  /** Of all cores of the machine, 0 to 1. */
+  /** Utilisation of all the machine's cores, from 0 to 1. */
   readonly busy: number;
-  /** Processor time of the main thread of the leader's page, as a share of the time that went by. */
+  /** CPU time of the main thread of the leader's page, as a fraction of the elapsed time. */
   readonly leaderBusy: number;
-  /** What one voter sent a second, on average: in bulk, which is telemetry, and otherwise. */
+  /**
+   * Mean traffic per voter and second on the bulk channel, which carries telemetry. `other` is the remaining
+   * traffic.
+   */
   readonly bulk: Sent;
   readonly other: Sent;
   readonly links: number;
@@ -30,17 +33,22 @@ export type TelemetryFigures = {
 
 type Say = (text: string) => void;
 
-/** Watchers that were just opened have links to make, history to catch up with, and code to compile. */
+/** Time for newly opened spectators to set up links, catch up on history and compile code. */
 const settleMs = 15_000;
-/** Pages that open at once: more would starve the cluster of its heartbeats. */
+/** Number of pages opened concurrently. More would delay the cluster's heartbeats. */
 const openAtOnce = 4;
-/** A machine that all these pages saturate takes its time. */
+/** How long a spectator may take to see the leader on a saturated machine. */
 const seesLeaderMs = 240_000;
 
 /**
- * Commits at the leader of one cluster: with nobody watching; with as many pages of another room open, which cost the machine
- * what browsers cost; with them watching; with them watching and drawing nothing; and with nobody again. Elections are
- * patient: else a machine that is saturated would change leaders all the time, and it is commits that are compared.
+ * Measures commit latency at the leader in five states:
+ * - no spectators
+ * - spectators in another room, which shows the cost of the pages alone
+ * - spectators in this room
+ * - the same spectators with rendering disabled
+ * - no spectators again
+ *
+ * Election timeouts are long, because a saturated machine would otherwise keep changing leaders.
  */
 export async function measureTelemetry(
   context: BrowserContext,
@@ -58,28 +66,28 @@ export async function measureTelemetry(
     const last = states.at(-1);
     say(`${name}: ${last?.commits.p50.toFixed(1)} ms, p95 ${last?.commits.p95.toFixed(1)} ms`);
   };
-  await measure('nobody watches');
+  await measure('no spectators');
 
   const elsewhere = await openTab(context, `${url}/?host=1&name=elsewhere`);
   const strangers = await openWatchers(context, url, await elsewhere.code(), watchers);
   await elsewhere.page.waitForTimeout(settleMs);
-  await measure(`${watchers} pages watch another room`);
+  await measure(`${watchers} spectators in another room`);
   await Promise.all([elsewhere, ...strangers].map((tab) => tab.close()));
 
   const watching = await openWatchers(context, url, await leader.code(), watchers);
-  say(`${watchers} watchers have opened`);
+  say(`${watchers} spectators are open`);
   const timeout = seesLeaderMs;
   for (const { page } of watching)
     await page.waitForFunction(() => window.quorate.status().leader !== null, undefined, { timeout });
   await leader.page.waitForTimeout(settleMs);
-  await measure(`${watchers} watch`);
+  await measure(`${watchers} spectators`);
 
   for (const { page } of watching) await stopDrawing(page);
-  await measure(`${watchers} watch, and draw nothing`);
+  await measure(`${watchers} spectators, not rendering`);
 
   await Promise.all(watching.map((tab) => tab.close()));
   await leader.page.waitForTimeout(settleMs);
-  await measure('nobody watches any more');
+  await measure('no spectators again');
   await cluster.close();
   return { tabs, watchers, size: size.name, states };
 }
@@ -100,7 +108,7 @@ async function openWatchers(
   return tabs;
 }
 
-/** The page goes on taking everything in. */
+/** Disables rendering. The page keeps receiving and processing events. */
 async function stopDrawing(page: Page): Promise<void> {
   await page.evaluate(() => {
     window.requestAnimationFrame = () => 0;
@@ -142,7 +150,7 @@ async function measureState(name: string, cluster: Cluster, size: BenchSize): Pr
   };
 }
 
-/** Of all cores of the machine, since it began. */
+/** Returns the busy and total time of all the machine's cores since boot. */
 export function coreTimes(): { readonly busyMs: number; readonly allMs: number } {
   let busyMs = 0;
   let allMs = 0;

@@ -1,20 +1,29 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from 'puppeteer-core';
 
-/** Processor time of a page's process, ms: its main thread, its workers, and all else, such as WebRTC, compiling and garbage. */
+/**
+ * CPU time of a page's process in milliseconds, split into the main thread, the workers and all other threads
+ * (WebRTC, compilation, garbage collection).
+ */
 export type Spent = { readonly main: number; readonly workers: number; readonly others: number };
 
-/** A page's process and those of its threads that run workers. */
+/** The ID of a page's process and the IDs of its worker threads. */
 export type Threads = { readonly processId: number; readonly workerIds: readonly string[] };
 
-/** What Linux tells programs time in, whatever its own clock does. */
+/**
+ * Length of the clock tick in which Linux reports CPU time to programs, regardless of the kernel's own tick
+ * rate.
+ */
 const tickMs = 10;
 
-/** Of pages that have a process each, and whose workers run. */
+/**
+ * Finds the process and worker threads of each page. Each page must have its own process and a running
+ * worker.
+ */
 export async function threadsOf(pages: readonly Page[]): Promise<readonly Threads[]> {
   const threads: Threads[] = [];
   for (const page of pages) {
-    // Only a trace says which process a page has; a browser records one at a time.
+    // Only a performance trace reveals a page's process ID, and a browser records one trace at a time.
     await page.tracing.start({ categories: ['disabled-by-default-devtools.timeline'] });
     const trace = new TextDecoder().decode(await page.tracing.stop());
     const processId = Number(/"processId":(\d+)/.exec(trace)?.[1]);
@@ -27,7 +36,10 @@ export async function threadsOf(pages: readonly Page[]): Promise<readonly Thread
   return threads;
 }
 
-/** What it answers with tells what a page spends from now on, for each of so many seconds. */
+/**
+ * Starts measuring a page's CPU time. The returned function gives the time used since then, divided by
+ * `seconds`.
+ */
 export function spentSince(threads: Threads): (seconds: number) => Spent {
   const before = spentBy(threads);
   return (seconds) => {
@@ -37,13 +49,14 @@ export function spentSince(threads: Threads): (seconds: number) => Spent {
   };
 }
 
-/** Since the process began. */
+/** Reads the CPU time used since the process started. */
 function spentBy({ processId, workerIds }: Threads): Spent {
   const threadMs = (id: string | number): number =>
     Number(readFileSync(`/proc/${processId}/task/${id}/schedstat`, 'utf8').split(' ')[0]) / 1e6;
   const main = threadMs(processId);
   const workers = workerIds.reduce((sum, id) => sum + threadMs(id), 0);
-  // The process's own sum, since threads that have ended are in it: fields 14 and 15, the second being a name in brackets.
+  // Use the process total, which includes threads that have exited. It is in fields 14 and 15, and field 2 is
+  // a name in brackets.
   const stat = readFileSync(`/proc/${processId}/stat`, 'utf8');
   const [user = 0, system = 0] = stat.slice(stat.lastIndexOf(')')).split(' ').slice(12, 14).map(Number);
   return { main, workers, others: (user + system) * tickMs - main - workers };

@@ -5,12 +5,14 @@ export type Sent = { readonly bytes: number; readonly messages: number };
 
 declare global {
   interface Window {
-    /** Every connection that this page has made. */
+    /** Every peer connection that this page has created. */
     benchConnections?: RTCPeerConnection[];
   }
 }
 
-/** Pages that are opened from now on keep their connections, so that it can be asked what went over them. */
+/**
+ * Makes pages opened from now on record their peer connections, so that their traffic statistics can be read.
+ */
 export async function collectConnections(context: BrowserContext): Promise<void> {
   await context.addInitScript(() => {
     const made: RTCPeerConnection[] = [];
@@ -24,7 +26,10 @@ export async function collectConnections(context: BrowserContext): Promise<void>
   });
 }
 
-/** What these tabs sent to each other while `work` was done, apart from bulk. */
+/**
+ * Runs `work` and returns its result with the traffic that the tabs sent during it, excluding the bulk
+ * channel.
+ */
 export async function sentDuring<Result>(
   tabs: readonly Tab[],
   work: () => Promise<Result>,
@@ -43,7 +48,10 @@ export async function sentDuring<Result>(
   return { result, sent };
 }
 
-/** What a tab has sent so far on its open links, as the browser counts it: in bulk, and on the channel of all else. */
+/**
+ * Returns the traffic that a tab has sent on its open links according to `getStats()`, for the bulk channel
+ * and for the other channels.
+ */
 export function sentBy({ page }: Tab): Promise<{ readonly bulk: Sent; readonly other: Sent }> {
   return page.evaluate(async () => {
     const sum = { bulk: { bytes: 0, messages: 0 }, other: { bytes: 0, messages: 0 } };

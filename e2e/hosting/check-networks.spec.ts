@@ -16,9 +16,11 @@ const [laptop, firstPhone, secondPhone, turnMachine] = [0, 1, 2, 3];
 type Classroom = {
   readonly namespaces: Namespaces;
   addressOf(machine: number): Promise<string>;
-  /** From now on these machines lose what comes in and matches this rule of nftables. */
+  /** Makes these machines drop incoming packets that match an nftables rule. */
   drop(machines: readonly number[], match: string): Promise<void>;
-  /** Starts a server with these options, opens a check on the laptop, and has the two phones scan its code. */
+  /**
+   * Starts a server with these options, opens the network check on the laptop and joins it from both phones.
+   */
   check(...options: readonly string[]): Promise<{ readonly host: Page; readonly phone: Page }>;
 };
 
@@ -53,7 +55,7 @@ const test = live.extend<{ classroom: Classroom }>({
   },
 });
 
-/** Every machine of the class hears the servers, and nobody else. */
+/** Enables client isolation: each device receives packets only from the servers. */
 async function isolate({ namespaces, addressOf, drop }: Classroom): Promise<void> {
   const servers = [namespaces.address, await addressOf(turnMachine)];
   for (const match of [`ip saddr != { ${servers} }`, 'meta nfproto ipv6'])
@@ -63,9 +65,9 @@ async function isolate({ namespaces, addressOf, drop }: Classroom): Promise<void
 const twice = (line: string): string[] => [line, line];
 const sheet = (host: Page) => host.locator('.check-sheet');
 
-// Only root can make a network of its own.
+// Network namespaces need root.
 if (canMakeNamespaces()) {
-  test('in an open network that filters multicast, phones reach each other directly @full', async ({
+  test('the network check reports direct links in an open network that filters multicast @full', async ({
     classroom,
   }) => {
     await classroom.namespaces.filterMulticast();
@@ -77,7 +79,7 @@ if (canMakeNamespaces()) {
     await expect(sheet(host)).not.toContainText('Not all of them reach each other');
   });
 
-  test('where clients are isolated, phones are ready by way of the server @full', async ({ classroom }) => {
+  test('the network check reports relayed links under client isolation @full', async ({ classroom }) => {
     await isolate(classroom);
     const { host, phone } = await classroom.check();
     await expectAnswer(phone, 'Ready, by way of the server', 'only through the server');
@@ -90,7 +92,7 @@ if (canMakeNamespaces()) {
     await expect(sheet(host)).toContainText('A lesson needs only rule 1');
   });
 
-  test('where phones reach the laptop and not each other, the second one finds it out @full', async ({
+  test("the second phone's check detects that phones can reach the laptop but not each other @full", async ({
     classroom,
   }) => {
     const phones = [firstPhone, secondPhone];
@@ -102,7 +104,7 @@ if (canMakeNamespaces()) {
     await expectAnswer(host, 'Both devices are ready', 'Not all reach each other directly');
   });
 
-  test('where clients are isolated and the relay is off, the teacher still hears of it @full', async ({
+  test('the teacher still receives the results under client isolation with the relay off @full', async ({
     classroom,
   }) => {
     await isolate(classroom);
@@ -117,7 +119,7 @@ if (canMakeNamespaces()) {
     expect(await sheetsOf(host, 'Letter')).toBe(1);
   });
 
-  test('where UDP is blocked as well, TURN gets through by TCP, and only while it runs @full', async ({
+  test('with client isolation and UDP blocked, the check reports TURN over TCP only while the TURN server runs @full', async ({
     classroom,
   }) => {
     await isolate(classroom);

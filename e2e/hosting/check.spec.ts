@@ -12,7 +12,7 @@ import { openTab } from '../support/tabs.js';
 const phone = { viewport: { width: 390, height: 844 } };
 const heading = (): string | undefined => document.querySelector('h1')?.textContent;
 
-test('a teacher finds the check on the first page, sees a phone’s results, and prints one sheet', async ({
+test("a teacher opens the network check from the home page, sees a phone's results and prints them on one page", async ({
   browser,
   context,
   server,
@@ -29,7 +29,7 @@ test('a teacher finds the check on the first page, sees a phone’s results, and
   await student.close();
 });
 
-test('on plain http each fault of a phone is found and said, and all pages pass axe @full', async ({
+test('on plain HTTP, the network check reports each problem of a phone, and all its pages pass axe @full', async ({
   playwright,
   launchOptions,
   server,
@@ -44,7 +44,7 @@ test('on plain http each fault of a phone is found and said, and all pages pass 
   const host = await opening;
   const link = await linkOf(host);
 
-  // It types the address and the code, and its clock is seven minutes ahead.
+  // This phone types the address and the code, and its clock is seven minutes fast.
   const fast = await browser.newContext(phone);
   await fast.clock.setSystemTime(Date.now() + 7 * 60_000);
   const typing = await openPage(fast, `${server.plainUrl}/${link.search}&name=Jun`);
@@ -94,12 +94,12 @@ test('on plain http each fault of a phone is found and said, and all pages pass 
   await browser.close();
 });
 
-test('a link that fails once is no verdict on the network @full', async ({ context, server }) => {
+test('the network check retries a link that fails once @full', async ({ context, server }) => {
   const host = await openPage(context, `${server.url}/check/?host=1`);
   const page = await context.newPage();
   await page.addInitScript(() => {
     let made = 0;
-    // Its first connection may use TURN alone, and there is none.
+    // The first connection is restricted to TURN, and there is no TURN server.
     window.RTCPeerConnection = class extends RTCPeerConnection {
       constructor(given?: RTCConfiguration) {
         super(made++ === 0 ? { iceTransportPolicy: 'relay' } : given);
@@ -110,7 +110,7 @@ test('a link that fails once is no verdict on the network @full', async ({ conte
   await expect(page.getByText('It reaches the teacher’s computer.')).toBeVisible(untilChecked);
 });
 
-test('Firefox is ready, and Safari’s engine by way of the server, until that is started without its relay @full', async ({
+test("the network check passes Firefox, and passes WebKit only while the server's relay is on @full", async ({
   context,
 }) => {
   let server = await startServer();
@@ -138,7 +138,7 @@ test('Firefox is ready, and Safari’s engine by way of the server, until that i
   }
 });
 
-/** In both themes and languages; and nothing reaches beyond the screen's side. */
+/** Asserts that the page passes axe and does not scroll sideways, in both themes and languages. */
 async function expectAccessible(page: Page): Promise<void> {
   const [language, theme] = await page.locator('.preferences button').all();
   for (const button of [language, theme, language, theme]) {

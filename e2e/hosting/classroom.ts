@@ -10,14 +10,20 @@ import { root } from '../support/root.js';
 import type { Tab } from '../support/tabs.js';
 import { chromiumOn, firefoxOn, type Machine, machineOf, openRoomOn } from './machines.js';
 
-/** Two machines in one Wi-Fi with the server: Chromium on the teacher's, Firefox on the other. */
+/**
+ * Two simulated machines on the same Wi-Fi as the server: the teacher's runs Chromium and the other runs
+ * Firefox.
+ */
 export type Classroom = {
   readonly namespaces: Namespaces;
-  /** From now on each machine silently drops what it gets by these rules of nftables, also from its own tabs. */
+  /**
+   * Makes both machines silently drop incoming packets that match these nftables rules, including packets
+   * from their own tabs.
+   */
   filter(...rules: readonly string[]): Promise<void>;
-  /** The teacher's machine gets another address, as in another Wi-Fi. */
+  /** Gives the teacher's machine a new IP address, as if it had joined another Wi-Fi network. */
   switchWifi(): Promise<void>;
-  /** Opens a room of five tabs, by turns on both machines; the host's is the first. */
+  /** Opens a room of five tabs, alternating between the two machines. The host's tab is first. */
   openRoom(servedBy?: 'school' | 'teacher'): Promise<Tab[]>;
 };
 
@@ -34,7 +40,7 @@ async function switchWifi(machine: Machine, router: string): Promise<void> {
   await machine.run('ip', 'route', 'add', 'default', 'via', router);
 }
 
-/** Starts a server on this machine, at the usual port. Answers with how to end it. */
+/** Starts a signaling server on the machine's default port. Returns a function that stops it. */
 async function serveOn(machine: Machine): Promise<() => Promise<void>> {
   const main = path.join(root, 'signaling-server/dist/src/main.js');
   const child = spawn(machine.enter, [process.execPath, main], { stdio: ['ignore', 'pipe', 'inherit'] });
@@ -42,7 +48,10 @@ async function serveOn(machine: Machine): Promise<() => Promise<void>> {
   return async () => void child.kill('SIGKILL');
 }
 
-/** Tests in a classroom's network. They need root, and Debian's nftables, libnss3-tools and firefox-esr. */
+/**
+ * Playwright test with a simulated classroom network. Requires root and the Debian packages nftables,
+ * libnss3-tools and firefox-esr.
+ */
 export const test = base.extend<{ classroom: Classroom }>({
   classroom: async ({ launchOptions, server }, use) => {
     const folder = await mkdtemp(path.join(tmpdir(), 'quorate-class-'));
@@ -59,7 +68,7 @@ export const test = base.extend<{ classroom: Classroom }>({
         if (servedBy === 'school')
           return openRoomOn(`http://${namespaces.address}:${server.port}`, chromium, firefox);
         ends.push(await serveOn(teacher));
-        // The teacher's own tabs call it localhost.
+        // The teacher's own tabs reach the server as localhost.
         const own = {
           ...chromium,
           open: (url: string) => chromium.open(url.replace(teacher.address, 'localhost')),

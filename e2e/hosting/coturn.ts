@@ -16,7 +16,7 @@ export const turnHost = 'turn.school.test';
 export type Coturn = {
   readonly address: string;
   readonly secret: string;
-  /** The certificate of the authority that has signed coturn's, as a file. */
+  /** Path of the certificate of the CA that signed coturn's certificate. */
   readonly authority: string;
   stop(): Promise<void>;
 };
@@ -34,7 +34,10 @@ async function certify(folder: string): Promise<void> {
   await request('turn', '-CA', 'authority.pem', '-CAkey', 'authority.key', ...extensions);
 }
 
-/** Starts the distribution's coturn as docs/hosting.md says: our two files, and a school's lines after them. */
+/**
+ * Starts the distribution's coturn as described in docs/hosting.md, with Quorate's two configuration files
+ * followed by site-specific settings.
+ */
 export async function startCoturn(
   machine: Machine,
   folder: string,
@@ -56,7 +59,7 @@ export async function startCoturn(
   await writeFile(file, `${lines.join('\n')}\n`);
   await run('chown', ['turnserver', path.join(folder, 'turn.key')]);
   await machine.run('nft', '-f', path.join(deploy, 'turnserver.nft'));
-  // As its unit does: a user of its own, who may listen at 443.
+  // Like the systemd unit, run as a dedicated user that may bind port 443.
   const user =
     '--reuid turnserver --regid turnserver --clear-groups --inh-caps +net_bind_service --ambient-caps +net_bind_service';
   const args = ['setpriv', ...user.split(' '), 'turnserver', '-c', file, '--pidfile=', '--log-file=stdout'];

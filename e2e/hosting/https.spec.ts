@@ -13,7 +13,7 @@ import { entered, openTab, patient } from '../support/tabs.js';
 
 declare global {
   interface Window {
-    /** The wake locks that the browser has given to this page. */
+    /** The wake locks that the browser has granted to this page. */
     locks: WakeLockSentinel[];
   }
 }
@@ -21,7 +21,7 @@ declare global {
 const keepOn = 'Keep this screen on';
 const { defaultBrowserType: _, ...phone } = devices['Pixel 7'];
 
-/** To run in a page before its scripts: it notes what the browser answers, and changes nothing. */
+/** Init script that records granted wake locks without changing their behaviour. */
 function noteLocks(): void {
   window.locks = [];
   if (!('wakeLock' in navigator)) return;
@@ -35,17 +35,20 @@ function noteLocks(): void {
 
 const heldLocks = (): number => window.locks.filter((lock) => !lock.released).length;
 
-/** Firefox takes no press on its warning for a moment, against clicks that a page has tricked somebody into. */
+/**
+ * Accepts Firefox's certificate warning. Retries, because Firefox briefly ignores clicks there to prevent
+ * clickjacking.
+ */
 async function goOnInFirefox(page: FirefoxPage): Promise<void> {
   await expect(async () => {
     if (await page.evaluate(() => document.documentURI.startsWith('https:'))) return;
     const goOn = await page.$('>>> #exception-button');
     await page.click((await goOn?.isVisible()) ? '>>> #exception-button' : '>>> #advanced-button');
-    throw new Error('Firefox still warns');
+    throw new Error('Firefox still shows the certificate warning.');
   }).toPass({ timeout: 60_000 });
 }
 
-test('Chromium and Firefox accept the warning once, decide a word with their screens on, and find a restarted server again @full', async ({
+test('over self-signed HTTPS, Chromium and Firefox commit a command, hold wake locks and reconnect after a server restart @full', async ({
   page,
   context,
 }) => {
@@ -53,7 +56,7 @@ test('Chromium and Firefox accept the warning once, decide a word with their scr
   let server = await startHttps(0, home);
   const firefox = await startFirefox();
   try {
-    // The certificate does not name this address, as it names none that a phone types.
+    // The certificate does not cover this address, just as it covers no address that a phone would use.
     const origin = `https://127.0.0.1:${server.port}`;
     const sockets: string[] = [];
     page.on('websocket', (socket) => socket.once('framereceived', () => sockets.push(socket.url())));
@@ -93,7 +96,7 @@ test('Chromium and Firefox accept the warning once, decide a word with their scr
   }
 });
 
-test('a phone is asked to keep its screen on for as long as its browser does not @full', async ({
+test('a phone shows the hint to keep its screen on only while it holds no wake lock @full', async ({
   browser,
   context,
   server,
@@ -107,7 +110,7 @@ test('a phone is asked to keep its screen on for as long as its browser does not
   await expect(page.getByText('You are in')).toBeVisible();
   await expect(page.getByText(keepOn)).toBeHidden();
 
-  // As where the battery runs low.
+  // Browsers release the lock when the battery runs low.
   await page.evaluate(() => window.locks[0]?.release());
   await page.getByText(keepOn).tap();
   await expect(page.getByText(keepOn)).toBeHidden();
@@ -115,7 +118,7 @@ test('a phone is asked to keep its screen on for as long as its browser does not
   await student.close();
 });
 
-test('on plain http, a phone without a vote is asked to keep its screen on, too @full', async ({
+test('on plain HTTP, a non-voting phone also shows the hint to keep its screen on @full', async ({
   playwright,
   launchOptions,
   server,
@@ -134,7 +137,7 @@ test('on plain http, a phone without a vote is asked to keep its screen on, too 
   await browser.close();
 });
 
-test('Safari’s engine refuses the wake lock at first, and gives it at a touch @full', async ({
+test('WebKit denies the wake lock at first and grants it after a touch @full', async ({
   context,
   server,
 }) => {

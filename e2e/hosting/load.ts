@@ -4,14 +4,20 @@ import type { PlainCommand } from '@quorate/shared/store';
 import { Recorder } from '../support/recorder.js';
 import { agreed, type Tab } from '../support/tabs.js';
 
-/** Two browsers and their server share two cores: an election must not be that load's doing. Lab ms. */
+/**
+ * Raft timeouts, in milliseconds of cluster time, that avoid elections when two browsers and their server
+ * share two cores.
+ */
 export const unhurried = {
   electionTimeoutMinMs: 3000,
   electionTimeoutMaxMs: 6000,
   heartbeatMs: 300,
 } as const;
 
-/** Every tab writes and reads two keys, one command after the other and each value another, until `end`. */
+/**
+ * A workload in which every tab reads and writes two keys sequentially, with unique values, until `end` is
+ * called.
+ */
 export class Load {
   readonly #tabs: readonly Tab[];
   readonly #recorder = new Recorder();
@@ -25,14 +31,14 @@ export class Load {
     this.#clients = Promise.all(tabs.map((tab, client) => this.#run(tab, client)));
   }
 
-  /** Waits until each tab has had so many more commands answered. */
+  /** Waits until each tab has completed `count` more commands. */
   async more(count: number): Promise<void> {
     const before = [...this.#answered];
     const fewest = () => Math.min(...this.#answered.map((now, client) => now - (before[client] ?? 0)));
     await expect.poll(fewest, { timeout: 180_000 }).toBeGreaterThanOrEqual(count);
   }
 
-  /** Stops, and expects that all agree and that the history is linearizable. */
+  /** Stops the workload and asserts that all stores agree and that the history is linearizable. */
   async end(): Promise<void> {
     this.#isOver = true;
     await this.#clients;
@@ -42,7 +48,7 @@ export class Load {
   }
 
   async #run(tab: Tab, client: number): Promise<void> {
-    // Who does not know an outcome is another process from then on.
+    // After an operation with an unknown outcome, the client continues under a new process name.
     for (let [i, life] = [0, 0]; !this.#isOver && life < 100; i += 1) {
       const path = `/load/${i % 2}`;
       const command: PlainCommand =

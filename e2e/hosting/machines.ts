@@ -16,12 +16,12 @@ import { entered, openTab, type Tab } from '../support/tabs.js';
 
 const run = promisify(execFile);
 
-/** One namespace of a school's network. */
+/** A simulated machine: one network namespace in the test network. */
 export type Machine = {
   readonly address: string;
-  /** A program that runs the command it is given there. */
+  /** Path of a program that runs its arguments as a command inside the namespace. */
   readonly enter: string;
-  /** Answers with what the command has printed. */
+  /** Runs a command inside the namespace and returns its stdout. */
   run(...command: readonly string[]): Promise<string>;
 };
 
@@ -31,40 +31,43 @@ export async function machineOf(namespaces: Namespaces, index: number): Promise<
   return { address: (await runThere('hostname', '-I')).split(' ')[0] ?? '', enter, run: runThere };
 }
 
-/** What a browser knows of its school. */
+/** The profile folder, hostname and trusted certificate that a test browser starts with. */
 export type Home = {
-  /** A new one, for the profile. */
+  /** An unused folder for the browser profile. */
   readonly folder: string;
-  /** A line of /etc/hosts. */
+  /** An additional line for /etc/hosts. */
   readonly host: string;
-  /** The certificate of an authority that the browser trusts besides its own, as a file. */
+  /** Path of an additional CA certificate that the browser trusts, or null. */
   readonly authority: string | null;
 };
 
-/** Writes a program that starts `command` on the machine, and the database of certificates at `trust`. */
+/**
+ * Creates a certificate database at `trust` and writes a script that starts `command` on the machine. Returns
+ * the script's path.
+ */
 async function launcher(machine: Machine, { folder, host, authority }: Home, trust: string, command: string) {
   await mkdir(trust, { recursive: true });
   await run('certutil', ['-N', '--empty-password', '-d', `sql:${trust}`]);
   if (authority !== null)
     await run('certutil', ['-A', '-n', 'school', '-t', 'C,,', '-i', authority, '-d', `sql:${trust}`]);
   await writeFile(path.join(folder, 'hosts'), `127.0.0.1 localhost\n${host}\n`);
-  // A namespace is entered with mounts of its own, so nobody else sees these hosts.
+  // The namespace has its own mounts, so this hosts file is invisible to other processes.
   const inside = `mount --bind ${folder}/hosts /etc/hosts && HOME=${folder} exec ${command} "$@"`;
   const file = path.join(folder, 'launch');
   await writeFile(file, `#!/bin/sh\nexec ${machine.enter} sh -c '${inside}' sh "$@"\n`, { mode: 0o755 });
   return file;
 }
 
-/** A browser on a machine of its own. */
+/** A browser that runs on its own simulated machine. */
 export type Laptop = {
-  /** Opens a page and waits until it is in its room. */
+  /** Opens a page and waits until it has joined its room. */
   open(url: string): Promise<Tab>;
   close(): Promise<void>;
 };
 
 declare global {
   interface Window {
-    /** Every connection that a laptop's page has made. */
+    /** Every peer connection that this page has created. */
     connections: RTCPeerConnection[];
   }
 }
@@ -88,7 +91,7 @@ export async function chromiumOn(machine: Machine, home: Home, options: LaunchOp
   return { open: (url) => openTab(context, url), close: () => browser.close() };
 }
 
-/** Makes a port of the machine's loopback answer at the same port of ours. */
+/** Forwards a local loopback port to the same port on the machine's loopback interface. */
 async function forward(machine: Machine): Promise<{ readonly port: number; readonly server: Server }> {
   const server = createServer((near) => {
     const far = connect(port, machine.address);
@@ -105,7 +108,10 @@ async function forward(machine: Machine): Promise<{ readonly port: number; reado
   return { port, server: server.unref() };
 }
 
-/** The distribution's Firefox. It is driven on its own loopback alone. */
+/**
+ * Launches the distribution's Firefox on the machine. Its debugging port only listens on loopback, so it is
+ * forwarded.
+ */
 export async function firefoxOn(machine: Machine, home: Home): Promise<Laptop> {
   const userDataDir = path.join(home.folder, 'profile');
   const { port, server } = await forward(machine);
@@ -120,7 +126,7 @@ export async function firefoxOn(machine: Machine, home: Home): Promise<Laptop> {
   });
   const open = async (url: string): Promise<Tab> => {
     const page = await browser.newPage();
-    // Firefox reports a connection that fails as if a script had thrown.
+    // Firefox reports failed connections as page errors.
     page.on('pageerror', (error) => {
       if (!/WebRTC: | ws:/.test(String(error))) thrown.push(error);
     });
@@ -132,12 +138,12 @@ export async function firefoxOn(machine: Machine, home: Home): Promise<Laptop> {
   const close = async () => {
     await browser.close();
     server.close();
-    expect.soft(thrown, 'errors that no page of Firefox has caught').toEqual([]);
+    expect.soft(thrown, 'uncaught errors in Firefox pages').toEqual([]);
   };
   return { open, close };
 }
 
-/** Opens a room of five tabs, by turns on both laptops; the host's is the first. */
+/** Opens a room of five tabs, alternating between the two laptops. The host's tab is first. */
 export async function openRoomOn(origin: string, one: Laptop, other: Laptop): Promise<Tab[]> {
   const host = await one.open(`${origin}/?host=1&name=ada`);
   const tabs = [host];

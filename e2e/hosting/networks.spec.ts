@@ -7,7 +7,7 @@ import { Load, unhurried } from './load.js';
 
 const noUdp = 'meta l4proto udp';
 
-/** Waits until all links take this path, and the host's Stage shows it on each. */
+/** Waits until all links use this path, and checks that the host's cluster view shows it. */
 async function expectPath(tabs: readonly Tab[], path: LinkPath): Promise<void> {
   await linkedBy(tabs, path, 120_000);
   await expect(host(tabs).page.locator('.links .relayed')).toHaveCount(path === 'relayed' ? 10 : 0);
@@ -19,7 +19,10 @@ declare global {
   }
 }
 
-/** To run in a page: notes every state that its links are in. A link that goes down is so for half a second at least. */
+/**
+ * Page script that records every state of the page's links. Sampling is enough, because a link stays down for
+ * at least half a second.
+ */
 function watchLinks(): void {
   window.linkStates = new Set();
   setInterval(() => {
@@ -45,10 +48,10 @@ const networks: readonly (readonly [string, (classroom: Classroom) => Promise<vo
   ['UDP is blocked', ({ filter }) => filter(noUdp), 'relayed'],
 ];
 
-// Only root can make a network of its own.
+// Network namespaces need root.
 if (canMakeNamespaces()) {
   for (const [network, prepare, path] of networks) {
-    test(`where ${network}, five tabs of Chromium and Firefox are ${path} and keep a linearizable history @full`, async ({
+    test(`when ${network}, five Chromium and Firefox tabs use ${path} links and keep a linearizable history @full`, async ({
       classroom,
     }) => {
       test.slow();
@@ -63,7 +66,7 @@ if (canMakeNamespaces()) {
     });
   }
 
-  test('paths change from relay to direct and back during an election, and no link goes down @full', async ({
+  test('links switch from relayed to direct and back during an election without going down @full', async ({
     classroom,
   }) => {
     test.slow();
@@ -76,7 +79,8 @@ if (canMakeNamespaces()) {
     await load.more(10);
     const { reign } = await leader.status();
 
-    // Two of five ask for votes for as long as this takes: the third vote comes when the direct path has just broken.
+    // Two of five voters keep requesting votes in the meantime. The third vote arrives just after the direct
+    // path has broken.
     const down = [leader, ...tabs.filter((tab) => tab !== leader).slice(-2)];
     const ids = await Promise.all(down.map((tab) => tab.id()));
     for (const id of ids) await host(tabs).page.evaluate((node) => window.quorate.crash(node), id);
@@ -99,7 +103,7 @@ if (canMakeNamespaces()) {
     ['direct', []],
     ['relayed', [noUdp]],
   ] as const) {
-    test(`the teacher’s laptop switches its Wi-Fi under load, and its links are ${path} again @full`, async ({
+    test(`${path} links recover after the teacher's laptop switches Wi-Fi under load @full`, async ({
       classroom,
     }) => {
       test.slow();
@@ -113,7 +117,7 @@ if (canMakeNamespaces()) {
       await classroom.switchWifi();
       const switchedAtMs = performance.now();
       await load.more(3);
-      console.log(`all tabs were answered again after ${Math.round(performance.now() - switchedAtMs)} ms`);
+      console.log(`all tabs received responses again after ${Math.round(performance.now() - switchedAtMs)} ms`);
       await load.more(20);
       await expectPath(tabs, path);
       await load.end();
@@ -121,7 +125,7 @@ if (canMakeNamespaces()) {
     });
   }
 
-  test('the laptop that is the server gets another address: the others lose the server, and the class goes on @full', async ({
+  test('the cluster keeps running when the laptop that runs the server changes its address @full', async ({
     classroom,
   }) => {
     test.slow();

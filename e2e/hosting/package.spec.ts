@@ -11,10 +11,16 @@ import { openRoom } from '../support/tabs.js';
 
 const run = promisify(execFile);
 
-/** Runs a command in a namespace without any interface. Where the system makes none, npm's `offline` is all that holds. */
+/**
+ * Command prefix that runs a command in a network namespace without interfaces. If namespaces are
+ * unavailable, only npm's `offline` setting applies.
+ */
 const unplugged = spawnSync('unshare', ['-rn', 'true']).status === 0 ? ['unshare', '-rn'] : [];
 
-/** Runs npx in a folder until the server has printed its addresses; `use` gets them. Then it is stopped as by Ctrl-C. */
+/**
+ * Runs npx in a folder, passes its output to `use` once the server has printed its addresses, then stops it
+ * with SIGINT.
+ */
 async function withNpx(
   folder: string,
   [command = '', ...args]: readonly string[],
@@ -39,7 +45,10 @@ async function withNpx(
   }
 }
 
-/** As in a terminal of somebody else's: an empty cache, no registry, and nothing of the npm that runs these tests. */
+/**
+ * Returns spawn options that imitate a new user's terminal: an empty cache, no registry and no inherited npm
+ * settings.
+ */
 function within(folder: string) {
   const own = Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name));
   const npm = {
@@ -50,7 +59,7 @@ function within(folder: string) {
   return { cwd: path.join(folder, 'empty'), env: { ...Object.fromEntries(own), ...npm } };
 }
 
-test('the package starts by npx in an empty folder with the network off, and carries all it needs', async ({
+test('the npm package is self-contained and starts with npx in an empty folder while offline', async ({
   context,
 }) => {
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-package-'));
@@ -78,7 +87,7 @@ test('the package starts by npx in an empty folder with the network off, and car
         run('npx', [tarball, '--port', port], within(folder)).catch((error: unknown) => error),
         openRoom(context, url, ['ada', 'jun']),
       ]);
-      expect(missed, 'asked of somebody else, or not found').toEqual([]);
+      expect(missed, 'requests that went to another origin or failed').toEqual([]);
       expect(second).toMatchObject({
         code: 1,
         stderr: expect.stringContaining(`Try: npx ${tarball} --port `),

@@ -8,10 +8,13 @@ import { startServer } from '../support/server.js';
 import { type Coturn, startCoturn, turnHost } from './coturn.js';
 import { chromiumOn, firefoxOn, type Laptop, type Machine, machineOf } from './machines.js';
 
-/** How a tab reaches its TURN server, as WebRTC's statistics name it. */
+/** The transport between a tab and its TURN server, as named in WebRTC statistics. */
 export type Transport = 'udp' | 'tcp' | 'tls';
 
-/** What gets through to the TURN server. TLS is told from plain TCP by STUN's magic cookie, as a firewall that reads along does. */
+/**
+ * Firewall rules that let one transport reach the TURN server. Plain TCP is distinguished from TLS by STUN's
+ * magic cookie, as in deep packet inspection.
+ */
 const passes: Readonly<Record<Transport, string>> = {
   udp: 'udp dport 3478 accept',
   tcp: 'tcp dport 443 accept',
@@ -19,24 +22,33 @@ const passes: Readonly<Record<Transport, string>> = {
 };
 
 export type School = {
-  /** Where the signaling server is to be reached. */
+  /** The IP address of the signaling server. */
   readonly address: string;
   readonly turnMachine: Machine;
-  /** A machine of the school that is nobody's TURN server. */
+  /** A machine in the school network that is not a TURN server. */
   readonly bystander: Machine;
   startCoturn(...lines: readonly string[]): Promise<Coturn>;
-  /** The signaling server with `--turn` and without its relay. Answers with its origin. */
+  /** Starts the signaling server with `--turn` and without its relay. Returns its origin. */
   startServer(coturn: Coturn): Promise<string>;
-  /** Two laptops whose tabs reach the signaling server, coturn by one transport, and nothing else: not even a tab of the same browser. */
+  /**
+   * Starts two laptops that can reach only the signaling server and, by one transport, coturn. Even tabs of
+   * the same browser cannot connect directly.
+   */
   startBrowsers(coturn: Coturn, transport: Transport): Promise<readonly [chromium: Laptop, firefox: Laptop]>;
 };
 
-/** Drops on the way in, as a network does: a drop on the way out would be an error of the sender's socket. */
+/**
+ * Builds a firewall that drops incoming packets, as a network would. Dropping outgoing packets would cause
+ * errors on the sender's socket.
+ */
 function firewall(rules: string): string {
   return `table inet school { chain in { type filter hook input priority filter; policy drop; ${rules}; }; }`;
 }
 
-/** Tests with a TURN server at an address of its own. They need root, and Debian's coturn, nftables, libnss3-tools and firefox-esr. */
+/**
+ * Playwright test with a TURN server on its own address. Requires root and the Debian packages coturn,
+ * nftables, libnss3-tools and firefox-esr.
+ */
 export const test = base.extend<{ school: School }>({
   school: async ({ launchOptions }, use) => {
     const folder = await mkdtemp(path.join(tmpdir(), 'quorate-turn-'));
@@ -72,10 +84,11 @@ export const test = base.extend<{ school: School }>({
           await turnMachine.run('nft', firewall(`iif lo accept; ${passes[transport]}`));
           const heard = `iif lo meta l4proto tcp accept; ip saddr ${namespaces.address} meta l4proto tcp accept; ip saddr ${address} accept`;
           for (const machine of [first, second]) await machine.run('nft', firewall(heard));
-          // Port 443 is open to both: plain TCP is what is left to a browser that does not trust the certificate.
+          // Port 443 serves both TLS and TCP. A browser that does not trust the certificate falls back to
+          // plain TCP.
           const home = (name: string) => ({
             folder: path.join(folder, name),
-            // Chromium's WebRTC asks for a name with a dot at its end.
+            // Chromium's WebRTC resolves the name with a trailing dot.
             host: `${address} ${turnHost} ${turnHost}.`,
             authority: transport === 'tcp' ? null : authority,
           });

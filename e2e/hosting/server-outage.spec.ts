@@ -53,7 +53,7 @@ test('a cluster keeps running while the server is down, and accepts new tabs aft
   }
 });
 
-/** What Firefox and Safari's engine are driven by. */
+/** A common interface for driving Firefox and WebKit. */
 type Driven = {
   goto(url: string): Promise<unknown>;
   run(script: () => unknown): Promise<unknown>;

@@ -11,7 +11,7 @@ import { startServer } from '../support/server.js';
 import { agreed, entered, meshed, openTab, startRaft } from '../support/tabs.js';
 
 type Copy = {
-  /** Of a web server that knows nothing of Quorate. */
+  /** The origin of a generic static web server. */
   readonly origin: string;
   readonly url: string;
   configure(text: string): Promise<void>;
@@ -34,7 +34,7 @@ const test = live.extend<{ copy: Copy }>({
   },
 });
 
-test('a copy in a folder of any web server meets at the server that it names, and its links lead to the copy @full', async ({
+test('a static copy in a subfolder uses its configured signaling server, and its links point to the copy @full', async ({
   profile,
   copy,
 }) => {
@@ -53,7 +53,7 @@ test('a copy in a folder of any web server meets at the server that it names, an
     await expect(ada.page.locator('.invite .address')).toHaveText(copy.url.replace('http://', ''));
 
     const phone = await context.newPage();
-    // By long polling, which browsers hold to other rules than WebSocket.
+    // Use long polling, which is subject to CORS, unlike WebSocket.
     await phone.addInitScript(blockWebSocket);
     await phone.goto(link);
     await phone.locator('#join-name').fill('Jun');
@@ -85,23 +85,23 @@ test('a copy in a folder of any web server meets at the server that it names, an
   }
 });
 
-test('a copy that is set up wrongly says what to mend @full', async ({ profile, server, copy }) => {
+test('a misconfigured static copy explains what to fix @full', async ({ profile, server, copy }) => {
   const page = await (await profile.context()).newPage();
   const says = async (what: string): Promise<void> => {
     await page.goto(`${copy.url}?host=1&name=Ada`);
     await expect(page.getByRole('alert')).toContainText('has no server');
     await expect(page.getByText(what)).toBeVisible();
   };
-  await says(`${copy.url}config.json has to say`);
+  await says(`${copy.url}config.json must contain`);
   await copy.configure('{ "server": "signal.school.example" }');
-  await says('config.json has to say');
+  await says('config.json must contain');
   await copy.configure(JSON.stringify({ server: server.url }));
-  await says(`has to be started with --origin ${copy.origin}`);
+  await says(`must be started with --origin ${copy.origin}`);
   await page.getByRole('link', { name: 'front page' }).click();
   await expect(page).toHaveURL(copy.url);
 });
 
-test('the check before class works from a copy, and its sheet names both the copy and the server @full', async ({
+test('the network check works from a static copy, and its printout names both the copy and the server @full', async ({
   profile,
   copy,
 }) => {

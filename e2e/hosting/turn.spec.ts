@@ -10,7 +10,7 @@ import { Load, unhurried } from './load.js';
 import { openRoomOn } from './machines.js';
 import { test } from './school.js';
 
-/** How each of a tab's connections that is up reaches its TURN server, as the browser tells it. */
+/** Returns the TURN transport of each of the tab's open connections, according to `getStats()`. */
 function transportsOf({ page }: Tab): Promise<unknown[]> {
   return page.evaluate(() => {
     const up = window.connections.filter((each) => each.connectionState === 'connected');
@@ -28,7 +28,7 @@ function transportsOf({ page }: Tab): Promise<unknown[]> {
 
 const expectTurnAlone = (tabs: readonly Tab[]): Promise<void> => linkedBy(tabs, 'turn', 120_000);
 
-/** To run in a page: whether the TURN server gives an allocation for these credentials. */
+/** Page script that tests whether the TURN server grants an allocation for these credentials. */
 function allocates(iceServers: RTCIceServer[]): Promise<string> {
   const connection = new RTCPeerConnection({ iceServers, iceTransportPolicy: 'relay' });
   connection.createDataChannel('probe');
@@ -39,12 +39,12 @@ function allocates(iceServers: RTCIceServer[]): Promise<string> {
   }).finally(() => connection.close());
 }
 
-// Only root can make a network of its own.
+// Network namespaces need root.
 if (canMakeNamespaces()) {
   test.slow();
 
   for (const transport of ['udp', 'tcp', 'tls'] as const) {
-    test(`five tabs of Chromium and Firefox keep a linearizable history by TURN alone, over ${transport} @full`, async ({
+    test(`five Chromium and Firefox tabs keep a linearizable history using only TURN over ${transport} @full`, async ({
       school,
     }) => {
       const coturn = await school.startCoturn();
@@ -61,10 +61,11 @@ if (canMakeNamespaces()) {
     });
   }
 
-  test('expired credentials are refused, tabs make new links by renewed ones, and old links go on @full', async ({
+  test('expired TURN credentials are rejected, new links use renewed ones, and existing links stay up @full', async ({
     school,
   }) => {
-    // Firefox then refreshes its allocation, and authenticates anew, every ten seconds. Chromium keeps to its ten minutes.
+    // With these settings Firefox refreshes and reauthenticates its allocation every ten seconds. Chromium
+    // keeps its ten-minute interval.
     const coturn = await school.startCoturn('stale-nonce=5', 'max-allocate-lifetime=20');
     const [chromium, firefox] = await school.startBrowsers(coturn, 'udp');
     const server = await createSignalingServer({
@@ -96,7 +97,7 @@ if (canMakeNamespaces()) {
       for (const tab of [ada, jun])
         expect(await probe.evaluate(allocates, await lastUsedBy(tab))).toBe('relay');
 
-      // Until these have expired too, the first link has had to refresh with credentials that are over.
+      // By the time these have expired too, the first link has had to refresh with expired credentials.
       await expired(await lastUsedBy(ada));
       expect(await ada.page.evaluate((at) => window.connections[at]?.connectionState, firstLink)).toBe(
         'connected',
@@ -106,7 +107,7 @@ if (canMakeNamespaces()) {
     }
   });
 
-  test('coturn relays between its own clients, and to nobody else @full', async ({ school }) => {
+  test('coturn relays only between its own clients @full', async ({ school }) => {
     const { address, secret } = await school.startCoturn('user-quota=8');
     const { bystander, turnMachine } = school;
     const printed = (error: unknown) =>

@@ -43,7 +43,7 @@ const test = live.extend<{ site: Site }>({
   },
 });
 
-test('after an upgrade, a tab on the front page joins and an old tab restarts its node', async ({
+test('after an upgrade, a tab on the home page joins and an old tab restarts its node', async ({
   context,
   site,
 }) => {

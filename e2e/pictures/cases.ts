@@ -4,7 +4,10 @@ import type { BrowserContext } from '@playwright/test';
 import { openCase, type Seat, seats } from '../support/cases.js';
 import { openSolo, type SoloServer } from '../support/solo.js';
 
-/** Each key turns one of the two over: after four pictures all is as before. */
+/**
+ * Each variant, with the key that switches to the next. After four screenshots the page is back in its
+ * initial state.
+ */
 const looks = [
   ['en-light', 'l'],
   ['ko-light', 't'],
@@ -14,8 +17,9 @@ const looks = [
 const settleMs = 250;
 
 /**
- * Takes every case that the screens must show well, in all sizes, themes and languages, for whoever changes them to look at. `folder` gets an
- * `index.html` that shows them side by side. `only`: these cases; all where it is empty.
+ * Takes screenshots of the demo cases in all sizes, themes and languages, for visual review. Writes them to
+ * `folder` with an `index.html` that shows them side by side. `only` selects cases, and an empty list selects
+ * all.
  */
 export async function takeCases(
   server: SoloServer,
@@ -29,7 +33,7 @@ export async function takeCases(
   const all = await front.evaluate(() => window.soloCases);
   const unknown = only.filter((name) => !all.includes(name));
   if (unknown.length > 0)
-    throw new Error(`There is no case ${unknown.join(', ')}. There are: ${all.join(', ')}.`);
+    throw new Error(`Unknown case: ${unknown.join(', ')}. Available cases: ${all.join(', ')}.`);
   const taken: string[] = [];
   for (const name of only.length > 0 ? only : all)
     for (const seat of Object.keys(seats) as Seat[]) {

@@ -11,10 +11,10 @@ import { takeCases } from './cases.js';
 
 const help = `npm run pictures [-- --cases [NAME …]]
 
-Takes the pictures of the README and of docs, of a whole class in one page: run it again when the screens have changed.
+Takes the screenshots for the README and the documentation from a simulated room. Run it after changing the screens.
 
-  --cases  instead, every case that the screens must show well, or those named, in all sizes, themes and languages; they
-           come into test-results/cases, with an index.html that shows them side by side
+  --cases  instead, take screenshots of all demo cases, or of the named ones, in all sizes, themes and languages;
+           they are written to test-results/cases, with an index.html that shows them side by side
 `;
 
 const [laptop, wall, phone] = [
@@ -22,7 +22,7 @@ const [laptop, wall, phone] = [
   { width: 1920, height: 1080 },
   { width: 390, height: 844 },
 ];
-/** An election in slow motion: a picture each so many ms, in so many colours. */
+/** Settings of the animated election: size, frame interval, maximum number of frames and palette size. */
 const film = { size: { width: 1280, height: 720 }, everyMs: 250, frames: 60, colours: 32 };
 
 const options = { cases: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } } as const;
@@ -34,7 +34,7 @@ if (values.help === true) {
 const server = await serveSolo();
 const browser = await chromium.launch(browserOptions());
 
-/** Opens the class, in which two people have said a word. */
+/** Opens a simulated room in which two tabs have submitted a value. */
 async function open(viewport: typeof laptop, colorScheme: 'light' | 'dark', query: string): Promise<Page> {
   const page = await browser.newPage({ viewport, colorScheme });
   await openSolo(server, page, `tabs=9&voters=5&slow=20&commands=0&${query}`);
@@ -87,14 +87,14 @@ async function takeFilm(): Promise<void> {
   await page.close();
 }
 
-/** A leader is left in a minority, and each side has a word. */
+/** Takes a screenshot of a partition that leaves the leader in the minority, with one write on each side. */
 async function takeStage(): Promise<void> {
   const page = await open(laptop, 'light', '');
   await page.getByText('Try something else').click();
   await page.getByRole('button', { name: 'Leave the leader in a minority' }).click();
   await say(page, 0, 'pizza');
   await say(page, 4, 'bulgogi');
-  // It stops where a question fits, and goes on until the other side has decided.
+  // The run pauses whenever a poll is available, so resume it until the majority side has committed.
   const headline = page.getByRole('heading', { level: 1 });
   while (!/bulgogi.* is decided/.test(await headline.innerText())) {
     if (await page.evaluate(isPaused)) await page.getByRole('button', { name: /^Resume/ }).click();
@@ -149,7 +149,7 @@ try {
     const context = await browser.newContext({ colorScheme: 'light', locale: 'en-US' });
     const folder = path.join(root, 'test-results', 'cases');
     await takeCases(server, context, folder, positionals);
-    process.stdout.write(`Look at ${path.join(folder, 'index.html')}\n`);
+    process.stdout.write(`Open ${path.join(folder, 'index.html')}\n`);
   } else {
     await takeFilm();
     await takeStage();

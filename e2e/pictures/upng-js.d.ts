@@ -2,9 +2,12 @@ declare module 'upng-js' {
   type Image = { readonly width: number; readonly height: number };
   const UPNG: {
     decode(png: ArrayBufferLike): Image;
-    /** One picture after the other, each as RGBA. */
+    /** Returns the RGBA data of each frame. */
     toRGBA8(image: Image): ArrayBuffer[];
-    /** `colours`: 0 for all of them; `delays`: ms of each frame. */
+    /**
+     * Encodes frames as a PNG. `colours` is the palette size, or 0 for lossless. `delays` is each frame's
+     * duration in milliseconds.
+     */
     encode(
       frames: readonly ArrayBuffer[],
       width: number,

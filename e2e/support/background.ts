@@ -2,8 +2,8 @@ import { chromium, type LaunchOptions, type Page as PlaywrightPage } from '@play
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
 
 /**
- * A browser whose tabs are hidden when another one is in front, and then can be frozen. By Puppeteer: Playwright's pages
- * always count as visible, and a visible page is never frozen.
+ * Launches a browser whose background tabs are hidden and can be frozen. It uses Puppeteer, because
+ * Playwright's pages always count as visible.
  */
 export function launchWithBackground(
   { executablePath, args = [] }: LaunchOptions,
@@ -20,7 +20,7 @@ export function launchWithBackground(
   });
 }
 
-/** Opens a page and waits until it is in its room; `before` runs in it ahead of its own scripts. */
+/** Opens a page and waits until it has joined its room. `before` runs ahead of the page's own scripts. */
 export async function openInRoom(
   browser: Pick<Browser, 'newPage'>,
   url: string,
@@ -43,16 +43,16 @@ export async function openInRoom(
   return page;
 }
 
-/** Puts an empty page in front of these, and waits until they are hidden. */
+/** Brings an empty page to the front and waits until the given pages are hidden. */
 export async function hide(browser: Browser, pages: readonly Page[]): Promise<void> {
   const front = await browser.newPage();
   await front.bringToFront();
-  // Frames stop in a hidden page, so the wait can't go by them.
+  // Poll with a timer, because hidden pages get no animation frames.
   for (const page of pages)
     await page.waitForFunction(() => document.visibilityState === 'hidden', { polling: 50 });
 }
 
-/** Freezes a hidden page, its workers with it; what it answers with thaws it. */
+/** Freezes a hidden page and its workers. Returns a function that resumes them. */
 export async function freeze(page: Page): Promise<() => Promise<void>> {
   const session = await page.createCDPSession();
   await session.send('Page.setWebLifecycleState', { state: 'frozen' });
@@ -61,7 +61,7 @@ export async function freeze(page: Page): Promise<() => Promise<void>> {
   };
 }
 
-/** All that a Tab needs of Playwright's page, for a browser that Playwright does not drive. */
+/** Wraps a Puppeteer page in the subset of Playwright's page interface that `Tab` needs. */
 export function asPlaywrights(page: Page): PlaywrightPage {
   const driven = {
     evaluate: page.evaluate.bind(page),

@@ -5,7 +5,7 @@ import type { Namespaces } from './namespaces.js';
 
 export type LaunchOptions = NonNullable<Parameters<typeof chromium.launch>[0]>;
 
-/** A browser in a network namespace of its own. */
+/** Launches Chromium inside one of the network namespaces. */
 export async function browserIn(
   namespaces: Namespaces,
   index: number,

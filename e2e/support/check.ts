@@ -1,7 +1,10 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { pageErrors } from './page-errors.js';
 
-/** A check ends within half a minute where nothing gets through, and later on a machine that has much else to do. */
+/**
+ * Timeout for a network check. A check takes up to 30 seconds when all traffic is blocked, and longer on a
+ * busy machine.
+ */
 export const untilChecked = { timeout: 90_000 } as const;
 
 export async function openPage(context: BrowserContext, url: string): Promise<Page> {
@@ -11,18 +14,18 @@ export async function openPage(context: BrowserContext, url: string): Promise<Pa
   return page;
 }
 
-/** The link that the QR code of the host's page holds. */
+/** Returns the link encoded in the QR code on the host's page. */
 export async function linkOf(host: Page): Promise<URL> {
   return new URL((await host.getByRole('img').getAttribute('aria-label')) ?? '');
 }
 
-/** Waits until the page gives this answer, and says this to do. */
+/** Waits until the network check shows this headline and advice. */
 export async function expectAnswer(page: Page, headline: string, advice: string): Promise<void> {
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(headline, untilChecked);
   await expect(page.getByRole('status')).toContainText(advice);
 }
 
-/** The host's list, a line for each phone. */
+/** Waits until the host's device table has these rows, one per phone. */
 export async function expectList(host: Page, lines: readonly string[]): Promise<void> {
   const read = () =>
     host
@@ -33,7 +36,7 @@ export async function expectList(host: Page, lines: readonly string[]): Promise<
   await expect.poll(read, untilChecked).toEqual(lines);
 }
 
-/** How many sheets the page takes in print. */
+/** Returns the number of pages that the page takes when printed. */
 export async function sheetsOf(page: Page, format: 'A4' | 'Letter'): Promise<number> {
   const pdf = await page.pdf({ format });
   return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0;

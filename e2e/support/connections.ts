@@ -3,12 +3,12 @@ import { nth } from './tabs.js';
 
 declare global {
   interface Window {
-    /** Every connection that the page's scripts have made. */
+    /** Every peer connection that the page's scripts have created. */
     madeConnections?: RTCPeerConnection[];
   }
 }
 
-/** To run in a page before its own scripts. */
+/** Init script that records every peer connection in `window.madeConnections`. */
 export function keepConnections(): void {
   const made: RTCPeerConnection[] = [];
   window.madeConnections = made;
@@ -20,12 +20,12 @@ export function keepConnections(): void {
   };
 }
 
-/** Lets a test look at the WebRTC connections that the pages of this context make, and close them behind their backs. */
+/** Records the peer connections of all pages in this context, so that a test can inspect or close them. */
 export async function recordConnections(context: BrowserContext): Promise<void> {
   await context.addInitScript(keepConnections);
 }
 
-/** How many connections a page has made so far, and how many of them are up. */
+/** Returns how many peer connections a page has created, and how many of them are connected. */
 export function countConnections(page: Page): Promise<{ readonly made: number; readonly up: number }> {
   return page.evaluate(() => {
     const made = window.madeConnections ?? [];
@@ -36,21 +36,23 @@ export function countConnections(page: Page): Promise<{ readonly made: number; r
   });
 }
 
-/** Closes one connection that is up, as if the network had taken it: the page's own scripts are not asked. */
+/**
+ * Simulates a network failure by closing one open peer connection without going through the page's own code.
+ */
 export function cutConnection(page: Page): Promise<void> {
   return page.evaluate(() => {
     const up = window.madeConnections?.find(({ connectionState }) => connectionState === 'connected');
-    if (up === undefined) throw new Error('no connection is up');
+    if (up === undefined) throw new Error('The page has no open connection.');
     up.close();
   });
 }
 
-/** A page of Playwright, or of Puppeteer. */
+/** A Playwright or Puppeteer page. */
 type AnyPage = {
   evaluate(look: (given: string) => readonly string[], given: string): Promise<readonly string[]>;
 };
 
-/** The DTLS fingerprints at one end of the connections of a page that are up. */
+/** Returns the local (`own`) or remote (`other`) DTLS fingerprints of a page's open connections. */
 export function fingerprints(page: AnyPage, end: 'own' | 'other'): Promise<readonly string[]> {
   return page.evaluate(
     (side) =>
@@ -64,11 +66,14 @@ export function fingerprints(page: AnyPage, end: 'own' | 'other'): Promise<reado
   );
 }
 
-/** Ends the connection between these two, as if the network had taken it: the pages' own scripts are not asked. */
+/**
+ * Simulates a network failure by closing the connection between two pages without going through their own
+ * code.
+ */
 export async function cutBetween(one: AnyPage, other: AnyPage): Promise<void> {
   const known = await fingerprints(other, 'other');
   const shared = (await fingerprints(one, 'own')).filter((own) => known.includes(own));
-  expect(shared, 'connections between the two').toHaveLength(1);
+  expect(shared, 'connections between the two pages').toHaveLength(1);
   await one.evaluate(
     (own) => {
       const found = window.madeConnections?.find(({ localDescription }) =>
@@ -81,7 +86,7 @@ export async function cutBetween(one: AnyPage, other: AnyPage): Promise<void> {
   );
 }
 
-/** To run in a page before its own scripts: it is a browser without WebRTC then. */
+/** Init script that removes WebRTC from the page. */
 export function withoutWebRtc(): void {
   Reflect.deleteProperty(window, 'RTCPeerConnection');
 }

@@ -1,7 +1,10 @@
 import process from 'node:process';
 import puppeteer, { type Browser } from 'puppeteer-core';
 
-/** Firefox as the distribution has it: Playwright drives one of its own alone. */
+/**
+ * Launches the distribution's Firefox with Puppeteer, because Playwright can only drive its own patched
+ * build.
+ */
 export function startFirefox(): Promise<Browser> {
   return puppeteer.launch({
     browser: 'firefox',

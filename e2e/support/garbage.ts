@@ -7,12 +7,13 @@ import { framesSentBy, type HostileTab } from './hostile.js';
 import type { Tab } from './tabs.js';
 
 const framesPerBatch = 400;
-/** Of so many frames one is a request: each of those may end in the log. */
+/** One in this many frames is a client request. They are kept rare because each may end up in the log. */
 const requestEvery = 8;
 
 /**
- * Has a tab write garbage to all others as fast as its links take it, while `use` is awaited again and again, until so many ms have passed,
- * and `uses` of them. `honest` are tabs of the same run in which `recordChannels` runs. Answers with how many frames were written.
+ * Makes `eve` send garbage to all other tabs as fast as its links allow, while calling `use` repeatedly.
+ * Stops once both `until.ms` and `until.uses` are reached, and returns the number of frames sent. The tabs in
+ * `correct` must be in the same run and have `recordChannels` installed.
  */
 export async function flood(
   eve: HostileTab,
@@ -23,7 +24,7 @@ export async function flood(
 ): Promise<number> {
   const clients = await Promise.all([eve.tab, ...honest].map((tab) => tab.id()));
   const garbage = new Garbage(protocol, clients);
-  // Before the first garbage, which goes by the same channels.
+  // Capture Eve's valid frames first, because the garbage is recorded on the same channels.
   const own = await framesSentBy(eve.page);
   const endsAt = Date.now() + until.ms;
   let [written, used] = [0, 0];
@@ -43,7 +44,10 @@ export async function flood(
   return written;
 }
 
-/** What a tab that means harm writes to a run of this protocol, without end: equal samples, equal bytes. */
+/**
+ * Generates malicious frames for a run of the given protocol. The output is deterministic for the same
+ * samples.
+ */
 class Garbage {
   readonly #protocol: string;
   readonly #clients: readonly string[];
@@ -56,8 +60,9 @@ class Garbage {
   }
 
   /**
-   * Arbitrary bytes, changed frames, and requests for what is no command. `samples` are frames of the run, `own` those that the hostile tab
-   * has sent itself. Lies that honest nodes could have said are among them only where a protocol bears liars.
+   * Returns a batch of random bytes, mutated frames and requests with invalid commands. `samples` are frames
+   * from the run, and `own` are frames that the hostile tab has sent. Mutations that are still valid messages
+   * are included only if the protocol tolerates Byzantine nodes.
    */
   batch(samples: readonly Uint8Array[], own: readonly Uint8Array[]): Uint8Array[] {
     const requests = own.flatMap(readRequests);
@@ -65,7 +70,7 @@ class Garbage {
     while (frames.length < framesPerBatch) {
       if (requests.length > 0 && frames.length % requestEvery === 0)
         frames.push(this.#request(pick(this.#random, requests)));
-      // Once Paxos has chosen, its nodes say nothing more.
+      // There may be no samples, because Paxos nodes stop sending once a value is chosen.
       const bytes =
         samples.length === 0 ? randomBytes(this.#random, 200) : fuzzBytes(this.#random, samples, 1);
       if (this.#protocol === 'pbft' || !this.#isMessage(bytes)) frames.push(bytes);
@@ -89,7 +94,10 @@ class Garbage {
     return encodeFrame({ ...frame, body: { ...body, requests } });
   }
 
-  /** Bytes in the place of a command: anything, or what is no operation, in somebody's session. */
+  /**
+   * Returns an invalid command: random or mutated bytes, either bare or in an envelope for some client's
+   * session.
+   */
   #command(): Uint8Array {
     const random = this.#random;
     const valid = encodeOperation({ op: 'put', path: '/chat/1', value: { by: 'eve', text: 'x' } });
@@ -115,7 +123,9 @@ type RequestFrame = {
   readonly body: { readonly requests: readonly object[] };
 };
 
-/** Null for what is none: garbage of an earlier flood is among the samples. */
+/**
+ * Decodes a frame, or returns null if it is invalid. The samples may include garbage from an earlier flood.
+ */
 function readFrame(bytes: Uint8Array): Frame | null {
   try {
     return decodeFrame(bytes);
@@ -125,11 +135,14 @@ function readFrame(bytes: Uint8Array): Frame | null {
   }
 }
 
-/** The frame, where it holds requests of a client of a replicated log. */
+/**
+ * Returns the frame in a list if it carries client requests for a replicated log, and otherwise an empty
+ * list.
+ */
 function readRequests(bytes: Uint8Array): RequestFrame[] {
   const frame = readFrame(bytes);
   if (frame?.kind !== 'message') return [];
-  // Garbage that was made of a request is among them, with anything in the place of its list.
+  // The frame may be a mutated request, in which `requests` can have any type.
   const body = frame.body as { readonly type?: string; readonly requests?: unknown } | null;
   const requests = body?.type === 'clientRequests' && Array.isArray(body.requests) ? body.requests : [];
   return requests.length === 0 ? [] : [{ frame, body: { ...body, requests } }];

@@ -13,23 +13,28 @@ const contentTypes: Readonly<Record<string, string>> = {
   '.css': 'text/css',
 };
 
-/** A host name that test browsers map to loopback: an origin without a secure context, like a LAN address. */
+/** A hostname that test browsers resolve to loopback. Like a LAN address, it is not a secure context. */
 export const plainHost = 'classroom.test';
 export const plainHostArg = `--host-resolver-rules=MAP ${plainHost} 127.0.0.1`;
 
 export type HarnessServer = {
-  /** A secure context. */
+  /** URL of the server as a secure context. */
   readonly url: string;
-  /** None: for browsers started with `plainHostArg`. */
+  /**
+   * URL of the server as an insecure context. It works only in browsers launched with `insecureHostnameArg`.
+   */
   readonly plainUrl: string;
   close(): Promise<void>;
 };
 
-/** Builds the page of `e2e/pages/NAME` as the app itself is built, and serves it on a free port of loopback. */
+/**
+ * Builds the page in `e2e/pages/NAME` with the app's Vite configuration, and serves it on a free loopback
+ * port.
+ */
 export async function serveHarness(name: string): Promise<HarnessServer> {
   const folder = await mkdtemp(path.join(tmpdir(), `quorate-${name}-`));
   const remove = (): void => rmSync(folder, { recursive: true, force: true });
-  // Whoever is interrupted doesn't get to close it.
+  // An interrupted test run never calls `close`.
   process.once('exit', remove);
   await build({
     root: path.join(root, 'e2e', 'pages', name),
@@ -48,7 +53,7 @@ export async function serveHarness(name: string): Promise<HarnessServer> {
   };
 }
 
-/** A web server that sends files and does nothing else, on a free port of loopback. */
+/** Starts a plain static file server for `folder` on a free loopback port. */
 export async function serveFolder(folder: string): Promise<HarnessServer> {
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? '/', 'http://localhost');
@@ -69,10 +74,10 @@ export async function serveFolder(folder: string): Promise<HarnessServer> {
   };
 }
 
-/** A page of Playwright or of Puppeteer. */
+/** A Playwright or Puppeteer page. */
 export type Evaluates = { evaluate(script: string): Promise<unknown> };
 
-/** Calls functions of `globalThis.harness` in a page, by name. */
+/** A function that calls a method of a page's `globalThis.harness` by name. */
 export type Calls<Harness extends { readonly [name: string]: (...args: never) => unknown }> = <
   Name extends keyof Harness,
 >(

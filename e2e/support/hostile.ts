@@ -7,14 +7,14 @@ import { entered, type Tab } from './tabs.js';
 
 declare global {
   interface Window {
-    /** Every data channel on which the page's scripts have sent something. */
+    /** Every data channel that the page's scripts have sent on. */
     recordedChannels?: Set<RTCDataChannel>;
-    /** The newest messages of data channels that the page's scripts have sent. */
+    /** The most recent data channel messages that the page's scripts have sent. */
     recordedMessages?: Uint8Array[];
   }
 }
 
-/** As client/src/mesh/framing.ts has them. */
+/** These constants mirror client/src/mesh/framing.ts. */
 const framingVersion = 1;
 const segmentBytesMax = 16_000;
 const lanes = { control: 1, protocol: 2, bulk: 3 } as const;
@@ -23,11 +23,11 @@ const lastSegment = 0b1000;
 /** The first byte of a bulk frame that carries traces. */
 const planeOfTrace = 0;
 
-/** A real tab whose links a test can write to, past all that its own scripts would refuse to send. */
+/** A real tab whose links a test can write to directly, bypassing the page's own validation. */
 export class HostileTab {
   readonly page: Page;
   readonly tab: Tab;
-  /** What the page's console has said. */
+  /** The messages logged to the page's console. */
   readonly said: readonly string[];
   #chunks = 0;
 
@@ -46,7 +46,7 @@ export class HostileTab {
     return new HostileTab(page, await entered(page), said);
   }
 
-  /** Sends well-framed frames to every tab that this one is linked to, as fast as its links take them. */
+  /** Sends frames with valid framing to every linked tab, as fast as the links accept them. */
   async send(lane: keyof typeof lanes, ...frames: readonly Uint8Array[]): Promise<void> {
     const messages = frames
       .flatMap((frame) => framed(lane, frame))
@@ -54,15 +54,16 @@ export class HostileTab {
     await this.page.evaluate(writeToChannels, { isBulk: lane === 'bulk', messages });
   }
 
-  /** Sends a message of the system plane, whatever it is. */
+  /** Sends any value as a control plane message. */
   sendSystem(message: unknown, version = systemVersion): Promise<void> {
     return this.send('control', encodeValue([version, message]));
   }
 
-  /** Answers those who follow this tab's node with one more chunk of its trace, whatever its events are. */
+  /** Sends a trace chunk with arbitrary events to the tabs that follow this tab's node. */
   async sendTrace(events: readonly unknown[]): Promise<void> {
     this.#chunks += 1;
-    // A life after all others: the page goes on numbering what its node tells itself.
+    // Use the highest incarnation, so that the chunk numbers do not collide with those of the page's real
+    // trace.
     const chunk = [
       await this.tab.id(),
       counterMax,
@@ -76,7 +77,7 @@ export class HostileTab {
   }
 }
 
-/** The newest frames of the lab that this page has sent, where `recordChannels` runs in it. */
+/** Returns the most recent data plane frames that this page has sent. Requires `recordChannels`. */
 export async function framesSentBy(page: Page): Promise<Uint8Array[]> {
   const messages = await page.evaluate(() =>
     (window.recordedMessages ?? []).map((message) => btoa(String.fromCharCode(...message))),
@@ -86,7 +87,7 @@ export async function framesSentBy(page: Page): Promise<Uint8Array[]> {
   return frames.filter((frame) => frame.length > 1 && !isMark(frame));
 }
 
-/** The frames of the lab that stand whole in a message of a data channel. */
+/** Extracts the unsegmented data plane frames from a data channel message. */
 function framesIn(message: Buffer): Uint8Array[] {
   const frames: Uint8Array[] = [];
   for (let at = 1; at < message.length; ) {
@@ -100,7 +101,7 @@ function framesIn(message: Buffer): Uint8Array[] {
   return frames;
 }
 
-/** A frame as the messages of a data channel. */
+/** Splits a frame into data channel messages. */
 function framed(lane: keyof typeof lanes, frame: Uint8Array): Uint8Array[] {
   const messages: Uint8Array[] = [];
   for (let at = 0; at < frame.length; at += segmentBytesMax) {
@@ -127,20 +128,20 @@ function uint32(value: number): number[] {
   return [24, 16, 8, 0].map((shift) => (value >>> shift) & 255);
 }
 
-/** Runs in the page, before its scripts. */
+/** Init script that records the page's data channels and the messages sent on them. */
 export function recordChannels(): void {
-  // Both a context and a page may ask for it.
+  // The script may be installed on both the context and the page.
   if (window.recordedChannels !== undefined) return;
   const channels = new Set<RTCDataChannel>();
   const messages: Uint8Array[] = [];
   window.recordedChannels = channels;
   window.recordedMessages = messages;
-  // A lab with channels of its own would go past this page: here it is as in a browser that can't hand one over.
+  // A worker with its own channels would bypass the page, so behave like a browser that cannot transfer them.
   const post: (this: Worker, message: unknown, transfer: Transferable[]) => void =
     Worker.prototype.postMessage;
   Worker.prototype.postMessage = function (this: Worker, message: unknown, transfer: unknown) {
     const isChannel = Array.isArray(transfer) && transfer[0] instanceof RTCDataChannel;
-    if (isChannel) throw new DOMException('it stays with the page', 'DataCloneError');
+    if (isChannel) throw new DOMException('The test keeps data channels in the page.', 'DataCloneError');
     post.call(this, message, Array.isArray(transfer) ? transfer : []);
   };
   const send: (this: RTCDataChannel, data: ArrayBuffer) => void = RTCDataChannel.prototype.send;
@@ -148,12 +149,12 @@ export function recordChannels(): void {
     channels.add(this);
     if (data instanceof Uint8Array) messages.push(data.slice());
     if (messages.length > 300) messages.shift();
-    // Whatever it is given, it hands on: the types of the overloads don't.
+    // The data is forwarded unchanged. The cast only selects one of the overloads.
     send.call(this, data as ArrayBuffer);
   };
 }
 
-/** Runs in the page. */
+/** Page script that writes the messages to all open channels of the matching kind. */
 async function writeToChannels(given: {
   readonly isBulk: boolean;
   readonly messages: readonly string[];

@@ -4,13 +4,18 @@ import { type PageErrors, pageErrors } from './page-errors.js';
 import { Profile } from './profile.js';
 import { type RunningServer, startServer } from './server.js';
 
-/** What still pictures cost is not what these tests are about: five tabs that draw 60 times a second fill two cores. */
+/**
+ * Context options that disable animation. Five tabs that render 60 frames per second would occupy two cores.
+ */
 export const quiet = { reducedMotion: 'reduce' } as const;
 
 /**
- * Tests of the whole product: the real server, one for all tests of a worker (who stops it starts an own one), and a
- * browser profile that can be killed, where `classroom.test` leads to loopback without a secure context. An error that a
- * page does not catch fails the test, unless the test takes it from `pageErrors`.
+ * Playwright test with fixtures for the whole product.
+ * - `server`: the real signaling server, shared by a worker's tests. A test that stops the server must start
+ *   its own.
+ * - `profile`: a browser profile that can be killed, in which `classroom.test` is an insecure origin on
+ *   loopback.
+ * - `pageErrors`: uncaught page errors, which fail the test unless it takes them.
  */
 export const test = base.extend<{ profile: Profile; pageErrors: PageErrors }, { server: RunningServer }>({
   server: [
@@ -30,7 +35,7 @@ export const test = base.extend<{ profile: Profile; pageErrors: PageErrors }, { 
     // biome-ignore lint/correctness/noEmptyPattern: as above.
     async ({}, use) => {
       await use(pageErrors);
-      expect(pageErrors.take(), 'errors that no page has caught').toEqual([]);
+      expect(pageErrors.take(), 'uncaught page errors').toEqual([]);
     },
     { auto: true },
   ],

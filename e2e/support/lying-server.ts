@@ -1,19 +1,19 @@
 import type { Page, WebSocketRoute } from '@playwright/test';
 
-/** An event of the signaling server, or of a page to it. */
+/** A socket.io event between a page and the signaling server, in either direction. */
 export type Said = { readonly event: string; readonly body: Readonly<Record<string, unknown>> };
 
-/** What a lying server makes of what goes through its hands; null: it is swallowed. */
+/** Rewrites a signaling event as a malicious server would. Returning null drops the event. */
 export type Lie = (said: Said, to: 'page' | 'server') => Promise<Said | null> | Said | null;
 
-/** socket.io's frame of an event, with the number of the answer that is asked for, where one is. */
+/** Matches a socket.io event frame, with its acknowledgement ID if it has one. */
 const eventFrame = /^42(\d*)(\["[\s\S]*\])$/;
-/** And that of a packet of the relay, whose bytes are the next frame. */
+/** Matches the socket.io frame of a relay packet, whose bytes follow in the next frame. */
 const packetFrame = /^451-\["relay","(\w+)"/;
 
 /**
- * Puts a liar between a page and its signaling server, which both take for the other: what it can do, a lying server can. To
- * be called before the page is opened. What it has to think about holds up nothing else.
+ * Intercepts the traffic between a page and its signaling server, to simulate a malicious server. Call it
+ * before the page is opened. An asynchronous interceptor does not delay other events.
  */
 export async function lieTo(page: Page, lie: Lie): Promise<void> {
   await page.routeWebSocket(/\/socket\.io\//, (socket) => {
@@ -31,21 +31,24 @@ async function passOn(
   lie: Lie,
   answer: (frame: string) => void = () => undefined,
 ): Promise<void> {
-  // It does not relay: the two would meet by that.
+  // Drop relay packets, because the two tabs could otherwise connect through the relay.
   if (typeof frame !== 'string' || packetFrame.test(frame)) return;
   const [, id = '', json] = eventFrame.exec(frame) ?? [];
   if (json === undefined) return target.send(frame);
   const [event, body] = JSON.parse(json);
   const said = await lie({ event, body: body ?? {} }, to);
   if (said !== null) target.send(`42${id}${JSON.stringify([said.event, said.body])}`);
-  // It says that all is well: what gets no answer would be sent another way.
+  // Acknowledge the dropped event, because the page would resend an unacknowledged one by another route.
   else if (id !== '') answer(`43${id}[{"ok":true}]`);
 }
 
-/** A packet of the relay on its way to a page. */
+/** A relayed packet on its way to a page. */
 export type Packet = { readonly from: string; readonly bytes: Buffer };
 
-/** Has the server of a page bring it whatever `lie` makes of each packet of the relay. To be called before the page is opened. */
+/**
+ * Replaces each relayed packet for a page with the packets that `intercept` returns. Call it before the page
+ * is opened.
+ */
 export async function lieInRelay(page: Page, lie: (packet: Packet) => readonly Packet[]): Promise<void> {
   await page.routeWebSocket(/\/socket\.io\//, (socket) => {
     let sender = '';

@@ -10,23 +10,26 @@ type Signal = {
 
 declare global {
   interface Window {
-    /** The connections that end here: `left` to who made the offer, `right` to who answers it. */
+    /** The attacker's connections: `left` to the offering tab and `right` to the answering tab. */
     middle?: { readonly left: RTCPeerConnection; readonly right: RTCPeerConnection };
-    /** Messages that have gone through, readable here. */
+    /** Number of messages that the attacker has forwarded and could read. */
     middlePassed?: number;
   }
 }
 
-/** As client/src/mesh/browser/simple-peer-connection.ts has it. */
+/** These IDs mirror client/src/mesh/browser/simple-peer-connection.ts. */
 const channelIds = { main: 63, bulk: 64 };
 
 /**
- * A page that comes between two others with the help of their signaling server: it answers the one in the other's place, offers
- * to the other in the one's, and passes on every byte of their channels, which it could read.
+ * A page that performs a man-in-the-middle attack with the signaling server's help. It impersonates each of
+ * two tabs to the other and forwards all their channel data, which it can read.
  */
 export class Middle {
   readonly #page: Page;
-  /** The offer it has taken last, and what it made of it: pages repeat their offers. */
+  /**
+   * The last intercepted offer and the attacker's substitutes for it. They are cached because pages repeat
+   * their offers.
+   */
   #met: { readonly sdp: string; readonly own: ReturnType<typeof meet> } | null = null;
 
   private constructor(page: Page) {
@@ -37,12 +40,12 @@ export class Middle {
     return new Middle(await context.newPage());
   }
 
-  /** Messages that have passed so far. */
+  /** Returns the number of messages forwarded so far. */
   passed(): Promise<number> {
     return this.#page.evaluate(() => window.middlePassed ?? 0);
   }
 
-  /** Comes between the page that is lied to and this one. */
+  /** Returns an interceptor that inserts the attacker between the intercepted page and `peer`. */
   between(peer: () => string | null): Lie {
     return async (said, to) => {
       const { from, to: addressee, data } = said.body;
@@ -64,7 +67,8 @@ export class Middle {
       );
       return withSdp(said, signal, (await this.#met.own).answer);
     }
-    // Its own descriptions have all its candidates; theirs it finds when they reach it.
+    // Drop candidates. The attacker's descriptions contain all of its own, and it learns the tabs' addresses
+    // when they connect.
     return signal.kind === 'candidate' ? null : said;
   }
 }
@@ -73,7 +77,9 @@ function withSdp(said: Said, signal: Signal, sdp: string): Said {
   return { event: said.event, body: { ...said.body, data: { ...signal, sdp } } };
 }
 
-/** Runs in the middle's page. */
+/**
+ * Page script that answers the intercepted offer, creates a substitute offer and bridges the two connections.
+ */
 async function meet(given: {
   readonly sdp: string;
   readonly channelIds: Readonly<Record<string, number>>;
@@ -100,7 +106,7 @@ async function meet(given: {
     passOn(one, opened(other));
     passOn(other, opened(one));
   }
-  // simple-peer waits for its own, too, which the offer's maker makes.
+  // simple-peer also waits for its own channel, which the offering side creates.
   right.createDataChannel('peer');
   const gathered = (connection: RTCPeerConnection): Promise<string> =>
     new Promise((resolve) => {

@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 const run = promisify(execFile);
 const ip = (...args: readonly string[]): Promise<unknown> => run('ip', args);
 
-/** Whether this machine lets this user make network namespaces: Linux, root, and iproute2. */
+/** Returns whether network namespaces can be created, which requires Linux, root and iproute2. */
 export function canMakeNamespaces(): boolean {
   if (process.platform !== 'linux' || process.getuid?.() !== 0) return false;
   const probe = `quorate-${process.pid}`;
@@ -24,11 +24,11 @@ export function canMakeNamespaces(): boolean {
 type Namespace = { readonly name: string; readonly outside: string; readonly executable: string };
 
 /**
- * Network namespaces joined by a bridge, as machines by a switch: whoever runs in one has interfaces of its own, and a
- * cable that can be pulled.
+ * A set of network namespaces joined by a bridge, like machines on a switch. Each has its own interfaces and
+ * can be disconnected.
  */
 export class Namespaces {
-  /** The address of this machine on the bridge. */
+  /** This machine's address on the bridge. */
   readonly address: string;
   readonly #bridge: string;
   readonly #folder: string;
@@ -54,7 +54,9 @@ export class Namespaces {
     return namespaces;
   }
 
-  /** A program that runs `command` inside of a namespace, with the arguments it is given. */
+  /**
+   * Writes a script that runs `command` with the script's arguments inside a namespace, and returns its path.
+   */
   async program(index: number, command: string): Promise<string> {
     const { name, executable } = this.#space(index);
     await writeFile(executable, `#!/bin/sh\nexec ip netns exec ${name} '${command}' "$@"\n`);
@@ -62,7 +64,7 @@ export class Namespaces {
     return executable;
   }
 
-  /** Pulls the cable of a namespace. */
+  /** Disconnects a namespace from the bridge. */
   async cut(index: number): Promise<void> {
     await ip('link', 'set', this.#space(index).outside, 'down');
   }
@@ -71,7 +73,10 @@ export class Namespaces {
     await ip('link', 'set', this.#space(index).outside, 'up');
   }
 
-  /** From now on no machine hears another's multicast, as on much school Wi-Fi: names that end in `.local` are found by nobody. */
+  /**
+   * Blocks multicast between the namespaces, as many school Wi-Fi networks do. `.local` names then cannot be
+   * resolved.
+   */
   async filterMulticast(): Promise<void> {
     for (const { outside } of this.#spaces)
       await ip('link', 'set', outside, 'type', 'bridge_slave', 'mcast_flood', 'off');
@@ -83,7 +88,7 @@ export class Namespaces {
       ...this.#spaces.map(({ outside }) => ['link', 'delete', outside]),
       ['link', 'delete', this.#bridge],
     ];
-    // A cable goes with its namespace, so some of these are gone already: what matters is that none is left.
+    // Deleting a namespace also deletes its veth pair, so some of these commands are expected to fail.
     for (const end of ends) await Promise.allSettled([ip(...end)]);
     await rm(this.#folder, { recursive: true, force: true });
   }
@@ -108,13 +113,13 @@ export class Namespaces {
     await within('link', 'set', 'lo', 'up');
     await within('address', 'add', `${this.#net}.${index + 10}/24`, 'dev', inside);
     await within('link', 'set', inside, 'up');
-    // Without a default route a browser takes itself for offline.
+    // A browser without a default route considers itself offline.
     await within('route', 'add', 'default', 'via', this.address);
   }
 
   #space(index: number): Namespace {
     const space = this.#spaces[index];
-    if (space === undefined) throw new RangeError(`there is no namespace ${index}`);
+    if (space === undefined) throw new RangeError(`There is no namespace ${index}.`);
     return space;
   }
 }

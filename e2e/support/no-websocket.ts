@@ -1,8 +1,8 @@
-/** To run in a page before its scripts: no WebSocket connects, as behind a proxy that knows none. */
+/** Init script that makes every WebSocket fail to connect, as behind a proxy without WebSocket support. */
 export function blockWebSocket(): void {
   window.WebSocket = class extends WebSocket {
     constructor() {
-      // Browsers connect to nothing at this port.
+      // Browsers refuse to connect to port 1.
       super('ws://127.0.0.1:1');
     }
   };

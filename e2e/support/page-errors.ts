@@ -1,21 +1,21 @@
 import type { BrowserContext, WebError } from '@playwright/test';
 
-/** More of them say nothing new. */
+/** Maximum number of errors collected. Further ones rarely add information. */
 const errorsMax = 20;
 
-/** What no page has caught, in any context that is watched, since it was last taken. */
+/** Collects uncaught page errors from all watched browser contexts. */
 export class PageErrors {
   readonly #watched = new WeakSet<BrowserContext>();
   #errors: string[] = [];
 
-  /** Collects the errors of all pages of a context, those still to be opened included. */
+  /** Starts collecting errors from all current and future pages of a context. */
   watch(context: BrowserContext): void {
     if (this.#watched.has(context)) return;
     this.#watched.add(context);
     context.on('weberror', (error) => this.#add(error));
   }
 
-  /** Answers with the errors so far, and forgets them: a test that provokes some takes them itself. */
+  /** Returns the collected errors and clears them. A test that provokes errors must call this itself. */
   take(): readonly string[] {
     const errors = this.#errors;
     this.#errors = [];
@@ -27,10 +27,14 @@ export class PageErrors {
     const text = `${error.page()?.url()}: ${cause.stack ?? cause.message}`;
     if (this.#errors.length >= errorsMax) return;
     this.#errors.push(text);
-    // Whatever fails for it later, and where nothing does, in benchmarks, it is seen.
+    // Log it immediately, so that it is visible before any resulting failure, and in benchmarks, which never
+    // check.
     console.error(`page error: ${text}`);
   }
 }
 
-/** One for the worker: pages that a beforeAll has opened are everybody's. */
+/**
+ * The page error collector of this test worker. It is shared because pages opened in `beforeAll` belong to
+ * several tests.
+ */
 export const pageErrors = new PageErrors();

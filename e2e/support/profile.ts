@@ -6,7 +6,7 @@ import { type BrowserContext, chromium } from '@playwright/test';
 
 type Options = NonNullable<Parameters<typeof chromium.launchPersistentContext>[1]>;
 
-/** A browser with a profile on disk, which can be killed and started again. */
+/** A browser with a persistent profile, which can be killed and restarted. */
 export class Profile {
   readonly #folder: string;
   readonly #options: Options;
@@ -17,29 +17,32 @@ export class Profile {
     this.#options = options;
   }
 
-  /** `within`: the folder to keep it in, where the temporary one may not be on a disk. */
+  /**
+   * Creates a profile folder inside `within`. Pass a folder if the profile must be on disk, because the
+   * temporary directory may be in memory.
+   */
   static async create(options: Options, within = tmpdir()): Promise<Profile> {
     return new Profile(await mkdtemp(path.join(within, 'quorate-profile-')), options);
   }
 
-  /** The running browser; starts it when none runs. */
+  /** Returns the browser context, launching the browser if it is not running. */
   async context(): Promise<BrowserContext> {
     this.#context ??= await chromium.launchPersistentContext(this.#folder, this.#options);
     return this.#context;
   }
 
-  /** Ends the browser with all its processes by SIGKILL. */
+  /** Kills the browser and all its processes with SIGKILL. */
   async kill(): Promise<void> {
     const context = await this.context();
     const gone = new Promise((resolve) => context.once('close', resolve));
-    // Chromium keeps its own name and process id in this link; it leads a process group of its own.
+    // Chromium stores the hostname and its process ID in this symlink, and leads its own process group.
     const owner = await readlink(path.join(this.#folder, 'SingletonLock'));
     process.kill(-Number(owner.slice(owner.lastIndexOf('-') + 1)), 'SIGKILL');
     await gone;
     this.#context = null;
   }
 
-  /** Ends the browser and removes its profile. */
+  /** Closes the browser and deletes its profile. */
   async close(): Promise<void> {
     await this.#context?.close();
     await rm(this.#folder, { recursive: true, force: true, maxRetries: 5 });

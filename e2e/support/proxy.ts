@@ -5,7 +5,7 @@ import { pipeline } from 'node:stream';
 import { plainHost } from './harness.js';
 
 export type ReverseProxy = {
-  /** For browsers started with `plainHostArg`. */
+  /** The proxy's origin. It works only in browsers launched with `insecureHostnameArg`. */
   readonly origin: string;
   /** Paths that were requested outside the prefix. */
   readonly strays: readonly string[];

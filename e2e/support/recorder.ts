@@ -3,18 +3,21 @@ import type { PlainCommand } from '@quorate/shared/store';
 import type { CommandResult, Json } from '../../client/src/api/types.js';
 import type { Tab } from './tabs.js';
 
-/** A history kept outside the tabs, by the test's own clock, since a killed tab takes its own along. */
+/**
+ * Records an operation history in the test process, with the test's clock, because a killed tab loses its own
+ * history.
+ */
 export class Recorder {
   readonly lines: OperationLine[] = [];
   #nextOp = 1;
   #acknowledged = 0;
 
-  /** Operations with a known outcome. */
+  /** Number of operations with a known outcome. */
   get acknowledged(): number {
     return this.#acknowledged;
   }
 
-  /** Submits the command, writes it down, and answers with its result, or null where the outcome is unknown. */
+  /** Submits a command and records it. Returns its result, or null if the outcome is unknown. */
   async submit(tab: Tab, process: string, command: PlainCommand): Promise<CommandResult | null> {
     const op = this.#nextOp++;
     const written = writtenBy(command);
@@ -31,7 +34,7 @@ export class Recorder {
         write('ok', result.op === 'get' ? result.value : result.op === 'list' ? [...result.paths] : written);
       return result;
     } catch {
-      // Its tab is gone, or has not heard: either way it may have happened, or happen yet.
+      // The tab was closed or got no response, so the operation may or may not take effect.
       write('info', written);
       return null;
     }

@@ -1,28 +1,34 @@
 import type { BrowserContext, Page } from '@playwright/test';
 
 /**
- * What the page and its worker ask of the browser, any of which a browser may refuse: private windows, blocked site data, Lockdown Mode,
- * phones that wake up. A name is where the call stands: `StorageManager.prototype.getDirectory`, or a constructor's.
+ * A simulated failure of a browser API, as in private windows, with blocked site data, in Lockdown Mode or
+ * after a phone wakes up. `call` is the path of a method, such as `StorageManager.prototype.getDirectory`, or
+ * a constructor's name.
  */
 export type Refusal = {
   readonly call: string;
-  /** `once`: the first call fails. `always`: each does. `never`: it is not answered. */
+  /** `once`: one call fails. `always`: every call fails. `never`: calls never complete. */
   readonly way: 'once' | 'always' | 'never';
   /** Name of the `DOMException`. Default: `UnknownError`. */
   readonly error?: string;
-  /** So many calls are answered first. */
+  /** Number of calls that succeed before the failure starts. */
   readonly spared?: number;
-  /** Calls of the lab's worker, which are those of its disk and its signatures; else the page's. */
+  /**
+   * Whether the failure affects the node worker, which handles the disk and signatures, instead of the page.
+   */
   readonly inWorker?: boolean;
 };
 
-/** Has all pages of a context meet with a refusal from now on. Those of a worker take a context that bypasses the page's security policy. */
+/**
+ * Injects an API failure into all pages loaded from now on. A failure in the worker needs a context with
+ * `bypassCSP`.
+ */
 export async function refuse(context: BrowserContext | Page, refusal: Refusal): Promise<void> {
   if (refusal.inWorker !== true) await context.addInitScript(breakCall, refusal);
   else await context.addInitScript(breakWorkers, `(${breakCall.toString()})(${JSON.stringify(refusal)});`);
 }
 
-/** Runs in the page: its workers run this script before their own. */
+/** Init script that makes the page's workers run `script` before their own code. */
 function breakWorkers(script: string): void {
   const urlOf = (source: string): string =>
     URL.createObjectURL(new Blob([source], { type: 'text/javascript' }));
@@ -34,12 +40,14 @@ function breakWorkers(script: string): void {
   };
 }
 
-/** Runs in the page, or in its worker, so it can use nothing from outside. */
+/**
+ * Patches the failing API. This runs in the page or worker, so it cannot reference anything outside itself.
+ */
 function breakCall({ call, way, spared = 0, error = 'UnknownError' }: Refusal): void {
   const parts = call.split('.');
   const last = parts.pop() ?? '';
   const owner = parts.reduce<unknown>((of, part) => Reflect.get(Object(of), part), globalThis);
-  // Plain http has neither locks nor files.
+  // Web Locks and OPFS do not exist on plain HTTP.
   if (typeof owner !== 'object' && typeof owner !== 'function') return;
   if (owner === null) return;
   const found = Object.getOwnPropertyDescriptor(owner, last);
@@ -80,7 +88,7 @@ function breakCall({ call, way, spared = 0, error = 'UnknownError' }: Refusal): 
     if (isSync) return answer();
     if (!answersByEvent) return new Promise(nothing);
     const request = answer();
-    // First of all listeners: no other hears of it.
+    // This listener is registered first, so no other listener receives the event.
     if (request instanceof EventTarget)
       for (const type of ['success', 'error', 'upgradeneeded', 'blocked', 'complete', 'abort'])
         request.addEventListener(type, (event) => event.stopImmediatePropagation());

@@ -5,25 +5,26 @@ import path from 'node:path';
 import process from 'node:process';
 
 /*
- * Safari's engine, as Debian's webkit2gtk-driver and xvfb have it: the same layout, databases, locks and keys; without WebRTC and OPFS. Spoken to by the
- * few calls of WebDriver that a test needs (https://www.w3.org/TR/webdriver2/).
+ * Drives Safari's engine through Debian's webkit2gtk-driver and xvfb. It has Safari's layout, IndexedDB, Web
+ * Locks and WebCrypto, but no WebRTC or OPFS. Only the WebDriver commands that the tests need are implemented
+ * (https://www.w3.org/TR/webdriver2/).
  */
 
 export type Safari = {
   goto(url: string): Promise<void>;
   reload(): Promise<void>;
-  /** Runs a function in the page, and answers with its JSON. */
+  /** Runs a function in the page and returns its JSON-serializable result. */
   run<Answer>(script: () => Answer): Promise<Awaited<Answer>>;
-  /** Clicks the button, or writes into the field, that has this name. */
+  /** Clicks the button or link with this text. */
   press(name: string): Promise<void>;
   fill(id: string, text: string): Promise<void>;
-  /** Presses the first such element as a person does: the page may then do what needs a touch. */
+  /** Clicks the first matching element with a real input event, which counts as user activation. */
   touch(selector: string): Promise<void>;
   screenshot(): Promise<Buffer>;
   close(): Promise<void>;
 };
 
-/** Opens an empty page of this size. */
+/** Launches WebKit with an empty page of the given size. */
 export async function startSafari(width: number, height: number): Promise<Safari> {
   const binary = findBrowser();
   const port = await freePort();
@@ -49,7 +50,7 @@ export async function startSafari(width: number, height: number): Promise<Safari
   const at = `/session/${sessionId}`;
   const run = (script: string, args: readonly unknown[] = []): Promise<unknown> =>
     call('POST', `${at}/execute/sync`, { script, args });
-  // Its first window is never as narrow as a phone: the buttons of its toolbar have to fit. A popup has none.
+  // The first window cannot be as narrow as a phone because of its toolbar, so use a popup.
   const first = await call('GET', `${at}/window`);
   await run(`open('about:blank', '', 'popup,width=${width},height=${height}')`);
   const handles = (await call('GET', `${at}/window/handles`)) as readonly string[];
@@ -64,7 +65,7 @@ export async function startSafari(width: number, height: number): Promise<Safari
          found?.click(); return found !== undefined;`,
         [name],
       );
-      if (isPressed !== true) throw new Error(`there is no ${name}`);
+      if (isPressed !== true) throw new Error(`There is no button or link named ${name}.`);
     },
     fill: async (id, text) => {
       await run(
@@ -85,13 +86,13 @@ export async function startSafari(width: number, height: number): Promise<Safari
   };
 }
 
-/** It lies in the folder of the machine's architecture. */
+/** Finds MiniBrowser, which is installed in an architecture-specific folder. */
 function findBrowser(): string {
   const found = readdirSync('/usr/lib')
     .map((folder) => path.join('/usr/lib', folder, 'webkit2gtk-4.1/MiniBrowser'))
     .find((file) => existsSync(file));
   if (found === undefined)
-    throw new Error('Safari’s engine is missing: apt-get install webkit2gtk-driver xvfb');
+    throw new Error('WebKit is not installed. Run: apt-get install webkit2gtk-driver xvfb');
   return found;
 }
 

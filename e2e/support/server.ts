@@ -5,15 +5,20 @@ import { plainHost } from './harness.js';
 import { root } from './root.js';
 
 export type RunningServer = {
-  /** A secure context. */
+  /** URL of the server as a secure context. */
   readonly url: string;
-  /** None: for browsers started with `plainHostArg`. */
+  /**
+   * URL of the server as an insecure context. It works only in browsers launched with `insecureHostnameArg`.
+   */
   readonly plainUrl: string;
   readonly port: number;
   stop(): Promise<void>;
 };
 
-/** Starts the real server as a process of its own; port 0 takes a free one. Resolves once it answers. */
+/**
+ * Starts the real signaling server in a child process and resolves once it is listening. Port 0 selects a
+ * free port.
+ */
 export async function startServer(port = 0, ...options: readonly string[]): Promise<RunningServer> {
   const main = path.join(root, 'signaling-server/dist/src/main.js');
   const args = [main, '--port', String(port), '--host', '0.0.0.0', '--log-level', 'error', ...options];
@@ -31,7 +36,7 @@ export async function startServer(port = 0, ...options: readonly string[]): Prom
   };
 }
 
-/** The same with `--https`. It keeps its certificate in its user's home. */
+/** Starts the signaling server with `--https`. It stores its certificate under `home`. */
 export function startHttps(
   port: number,
   home: string,
@@ -53,6 +58,6 @@ export function portOf(child: ChildProcess): Promise<number> {
       const match = /https?:\/\/(?:localhost|127\.0\.0\.1):(\d+)/.exec(printed);
       if (match?.[1] !== undefined) resolve(Number(match[1]));
     });
-    child.once('exit', (code) => reject(new Error(`the server ended with ${code}: ${printed}`)));
+    child.once('exit', (code) => reject(new Error(`The server exited with code ${code}: ${printed}`)));
   });
 }

@@ -2,15 +2,15 @@ import { expect } from '@playwright/test';
 import type { BroadcastId } from '../../client/src/api/types.js';
 import type { Tab } from './tabs.js';
 
-/** Two parts of a room that do not reach each other for a while. */
+/** The tabs on each side of a network partition. */
 export type Sides = readonly [left: readonly Tab[], right: readonly Tab[]];
 
-/** The broadcast's name, once the tab's node has taken it on. */
+/** Broadcasts a value from a tab, and resolves to the message ID once its node has accepted it. */
 export function broadcast(tab: Tab, value: string): Promise<BroadcastId> {
   return tab.page.evaluate((given) => window.quorate.broadcast(given), value);
 }
 
-/** What the tab's node has delivered in this run, in its order. */
+/** Returns the messages that the tab's node has delivered in the current run, in delivery order. */
 export function delivered(tab: Tab): Promise<string[]> {
   return tab.page.evaluate(() => {
     const [self, { run }] = [window.quorate.nodeId(), window.quorate.status()];
@@ -22,22 +22,22 @@ export function delivered(tab: Tab): Promise<string[]> {
   });
 }
 
-/** The messages that the tab's node has, in whatever order they came; what came twice stands there twice. */
+/** Returns the tab's delivered messages in sorted order, including any duplicates. */
 async function messagesOf(tab: Tab): Promise<string[]> {
   return (await delivered(tab)).sort();
 }
 
-/** Waits until each of these tabs has these messages, each once, and no other. */
+/** Waits until each tab has delivered exactly these messages, once each, in any order. */
 export async function haveAll(tabs: readonly Tab[], messages: readonly string[]): Promise<void> {
   for (const tab of tabs) await expect.poll(() => messagesOf(tab)).toEqual([...messages].sort());
 }
 
-/** What the two sides have: the same before they parted, and not again until they have met. */
+/** The messages delivered on each side of a partition. */
 export type Messages = readonly [left: readonly string[], right: readonly string[]];
 
 /**
- * Everybody on both sides says something. Each side hears its own, and of the other side nothing: the sets of messages
- * differ. `had` is what each side has already. Answers with what it has then.
+ * Broadcasts one message from every tab during a partition, and checks that each side delivers only its own.
+ * `had` holds each side's earlier messages. Returns each side's messages afterwards.
  */
 export async function sayApart(sides: Sides, had: Messages, when: string): Promise<Messages> {
   const sayOn = async (at: 0 | 1): Promise<readonly string[]> => {
@@ -50,7 +50,7 @@ export async function sayApart(sides: Sides, had: Messages, when: string): Promi
   return have;
 }
 
-/** What everybody must have once the two sides have met again. */
+/** Returns the union of both sides' messages, which every tab must have after the partition heals. */
 export function together(messages: Messages): string[] {
   return [...new Set(messages.flat())];
 }

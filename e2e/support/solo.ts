@@ -14,15 +14,18 @@ declare global {
   }
 }
 
-/** What a person sees and presses, with a whole class in the one page behind it: client/src/solo-main.ts says what its address may ask for. */
+/**
+ * The client package. Its `solo.html` runs the real UI on a simulated room in one page. See
+ * client/src/solo-main.ts for its URL parameters.
+ */
 const client = path.join(root, 'client');
 
 export type SoloServer = { readonly address: string; close(): Promise<void> };
 
-/** Its folder. It is built once for all files of tests that this process runs. */
+/** The output folder of the build, which is shared by all test files in this process. */
 let built: Promise<string> | undefined;
 
-/** Built like the app: served module by module, each page took a second more to load. */
+/** Bundles the page like the app. Serving it module by module made each load a second slower. */
 async function buildSolo(): Promise<string> {
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-views-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
@@ -35,7 +38,7 @@ async function buildSolo(): Promise<string> {
   return folder;
 }
 
-/** Builds that page and serves it. */
+/** Builds the simulated room page and serves it. */
 export async function serveSolo(): Promise<SoloServer> {
   built ??= buildSolo();
   const folder = await built;
@@ -51,14 +54,20 @@ export async function serveSolo(): Promise<SoloServer> {
   };
 }
 
-/** Opens the page once its screens are there: those of a run are loaded apart, and before that their keys do nothing. */
+/**
+ * Opens the simulated room page and waits for its lazily loaded screens, without which keyboard shortcuts do
+ * nothing.
+ */
 export async function openSolo({ address }: SoloServer, page: Page, query: string): Promise<void> {
   await page.goto(`${address}?${query}`);
   await page.locator('main').waitFor();
   await expect(page.locator('main > .what[role=status]')).toHaveCount(0);
 }
 
-/** Serves that page to the tests of a file, and answers with how to open it. An error that it does not catch fails the test. */
+/**
+ * Serves the simulated room page for the tests of one file, and returns a function that opens it. An uncaught
+ * page error fails the test.
+ */
 export function soloClass(): (page: Page, query: string) => Promise<void> {
   let server: SoloServer;
   test.beforeAll(async () => {

@@ -18,7 +18,7 @@ declare global {
 }
 
 /**
- * Timeouts that a machine with more to do than these tests keeps, too: an election must not be the load's doing. Lab ms.
+ * Raft timeouts, in milliseconds of cluster time, that are long enough to avoid elections on a busy machine.
  */
 export const patient = {
   electionTimeoutMinMs: 600,
@@ -26,10 +26,10 @@ export const patient = {
   heartbeatMs: 150,
 } as const;
 
-/** One tab of a room, driven by its own window.quorate. */
+/** One browser tab in a room, controlled through its `window.quorate`. */
 export class Tab {
   readonly page: Page;
-  /** The last entry that this tab's commands are known to have become, and in which run. */
+  /** The run and log index of the last command that this tab is known to have committed. */
   written: { readonly run: string | null; readonly index: number } = { run: null, index: 0 };
 
   constructor(page: Page) {
@@ -52,13 +52,13 @@ export class Tab {
     return (await this.room()).code;
   }
 
-  /** How this tab sees the tab `id`. */
+  /** Returns this tab's view of the tab `id`. */
   async seen(id: string): Promise<TabInfo | undefined> {
     return (await this.room()).tabs.find((tab) => tab.id === id);
   }
 
   async submit(command: Command): Promise<CommandResult> {
-    // As text: the types of what Playwright passes on don't end on values nested without end.
+    // Pass JSON text, because Playwright's argument types cannot handle recursive value types.
     const result = await this.page.evaluate(
       (text) => window.quorate.submit(JSON.parse(text)),
       JSON.stringify(command),
@@ -67,9 +67,11 @@ export class Tab {
     return result;
   }
 
-  /** Runs an expression such as `quorate.stop()`, and answers with its error's code, or `ok`. */
+  /**
+   * Evaluates an expression such as `quorate.stop()` in the page. Returns its error code, or `ok` on success.
+   */
   codeOf(expression: string): Promise<string> {
-    // As text, since most of what is given here the types would not allow.
+    // Pass source text, because most of these expressions would not type-check.
     return this.page.evaluate(
       `Promise.resolve().then(() => ${expression}).then(() => 'ok', (error) => error.code ?? String(error))`,
     );
@@ -80,10 +82,10 @@ export class Tab {
   }
 }
 
-/** By time, since a hidden page has no frames to wait by. */
+/** Polls with a timer, because hidden pages get no animation frames. */
 const looking = { polling: 50 } as const;
 
-/** Waits until the page is in its room. */
+/** Waits until the page has joined its room. */
 export async function entered(page: Page): Promise<Tab> {
   await page.waitForFunction(
     () => {
@@ -99,7 +101,7 @@ export async function entered(page: Page): Promise<Tab> {
   return new Tab(page);
 }
 
-/** Opens a page and waits until it is in its room. */
+/** Opens a page and waits until it has joined its room. */
 export async function openTab(context: BrowserContext, url: string): Promise<Tab> {
   pageErrors.watch(context);
   const page = await context.newPage();
@@ -107,7 +109,7 @@ export async function openTab(context: BrowserContext, url: string): Promise<Tab
   return entered(page);
 }
 
-/** The host's tab and those that joined it, all linked to each other. */
+/** Opens a room with one tab per name and waits for a full mesh. The first tab is the host. */
 export async function openRoom(
   context: BrowserContext,
   origin: string,
@@ -124,7 +126,7 @@ export async function openRoom(
   return tabs;
 }
 
-/** Waits until every one of these tabs has a link of WebRTC to every other, and to so many more. */
+/** Waits until each tab has WebRTC links to all the other tabs, and to `more` additional ones. */
 export async function meshed(tabs: readonly Tab[], more = 0): Promise<void> {
   for (const tab of tabs) {
     await tab.page.waitForFunction(
@@ -140,7 +142,7 @@ export async function meshed(tabs: readonly Tab[], more = 0): Promise<void> {
   }
 }
 
-/** Waits until each of these tabs has a link to every other, by this path. */
+/** Waits until each tab is linked to all the other tabs by the given path. */
 export async function linkedBy(tabs: readonly Tab[], path: LinkPath, timeout = 60_000): Promise<void> {
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
   for (const tab of tabs) {
@@ -154,7 +156,7 @@ export function startRaft(tabs: readonly Tab[], options: Json = patient): Promis
   return startRun(tabs, 'raft', options);
 }
 
-/** Starts a run with all these tabs as voters, the first being the host, and answers with the leader. */
+/** Starts a run from the first tab, with all tabs as voters, and returns the leader. */
 export async function startRun(tabs: readonly Tab[], protocol: string, options: Json): Promise<Tab> {
   await host(tabs).page.evaluate(
     (text) => window.quorate.start(JSON.parse(text)),
@@ -163,32 +165,35 @@ export async function startRun(tabs: readonly Tab[], protocol: string, options: 
   return leaderOf(tabs);
 }
 
-/** To run in a page: whether each of these words was delivered to its node. */
+/** Page script that returns whether all of these messages have been delivered. */
 export function hasHeard(words: readonly string[]): boolean {
   const heard = window.quorate.trace().flatMap((event) => (event.type === 'delivery' ? event.preview : []));
   return words.every((word) => heard.some((preview) => preview.includes(word)));
 }
 
-/** The first tab, which has opened the room. */
+/** Returns the first tab, which opened the room. */
 export function host(tabs: readonly Tab[]): Tab {
   return nth(tabs, 0);
 }
 
 export function nth<T>(of: readonly T[], index: number): T {
   const item = of[index];
-  if (item === undefined) throw new Error(`there are only ${of.length}`);
+  if (item === undefined) throw new Error(`Index out of range: the list has only ${of.length} items.`);
   return item;
 }
 
-/** All tabs but one. */
+/** Returns all tabs except `one`. */
 export function without(tabs: readonly Tab[], one: Tab): Tab[] {
   return tabs.filter((tab) => tab !== one);
 }
 
-/** Longer than an election takes on any machine: a node that has left the others' reign for good is an error, not a reason to wait. */
+/**
+ * Longer than an election takes on any machine. A node that is still in a different epoch by then indicates a
+ * bug.
+ */
 const leaderTimeoutMs = 120_000;
 
-/** Waits until one of these tabs leads all of them, or is the primary of one view, and answers with it. */
+/** Waits until all tabs agree on one leader (or primary) among them, and returns its tab. */
 export async function leaderOf(tabs: readonly Tab[]): Promise<Tab> {
   let leader: Tab | undefined;
   await expect(async () => {
@@ -207,8 +212,9 @@ export async function leaderOf(tabs: readonly Tab[]): Promise<Tab> {
 }
 
 /**
- * Waits until all these tabs have applied the same entries, those among them that their commands were answered to be, and answers
- * with the digest that they share. A status is told five times a second: right after an answer all may still tell the same of before.
+ * Waits until all tabs have applied the same entries, including their own acknowledged writes, and returns
+ * their common digest. The writes must be checked because a status is only updated five times per second, so
+ * equal statuses may all be stale.
  */
 export async function agreed(tabs: readonly Tab[]): Promise<string> {
   let digest = '';
@@ -225,7 +231,7 @@ export async function agreed(tabs: readonly Tab[]): Promise<string> {
   return digest;
 }
 
-/** Runs in the page. Whether it has loaded all chunks that it preloads after joining. */
+/** Page script that returns whether the page has loaded all the chunks that it preloads after joining. */
 export function hasPreloaded(): boolean {
   const names = performance.getEntries().map(({ name }) => name);
   return ['worker kept', '/korean-', '/qr-drawing-'].every((part) =>

@@ -3,21 +3,21 @@ import { wholeNumber } from './numbers.js';
 
 export type BenchDetectorOptions = { readonly seeds: number; readonly hours: number; readonly json: boolean };
 
-/** Reads the command line. Ends the process with a message when it can't be understood, or `--help` was asked for. */
+/** Parses the command line. Prints a message and exits for invalid arguments or `--help`. */
 export function parseBenchArguments(argv: readonly string[]): BenchDetectorOptions {
   const program = new Command('npm run bench -- detector')
     .description(
-      'Measures the failure detector in virtual time: how long others take to notice that a tab was closed, killed or ' +
-        'frozen, and how often they suspect somebody wrongly; beside a fixed timeout that notices a killed tab as soon.',
+      'Measures the failure detector in virtual time: how long nodes take to detect a closed, killed or frozen tab, ' +
+        'and how often they suspect a running one. The baseline is a fixed timeout that detects a killed tab equally fast.',
     )
-    .option('--seeds <n>', 'endings of each kind', wholeNumber(1, 10_000), 30)
+    .option('--seeds <n>', 'number of failures of each kind', wholeNumber(1, 10_000), 30)
     .option(
       '--hours <n>',
-      'hours of virtual time in which nothing ends, each a seed',
+      'hours of virtual time without failures, one seed per hour',
       wholeNumber(1, 1_000),
       3,
     )
-    .option('--json', 'the figures as JSON', false);
+    .option('--json', 'print the results as JSON', false);
   program.parse(argv, { from: 'user' });
   return program.opts<BenchDetectorOptions>();
 }

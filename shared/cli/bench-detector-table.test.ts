@@ -12,7 +12,7 @@ const row: DetectorFigures = {
   framesPerSecond: 16.04,
 };
 
-test('the table gives mean and 95th percentile, and says what was never noticed or not measured', () => {
+test('formats the mean and 95th percentile, and marks undetected failures and missing measurements', () => {
   expect(detectorTable([row]).split('\n').at(-1)).toBe(
     '| 5 tabs | phi | 110 / 100 | 1000 / 1000, 1 of 2 never | 10 / 15 | 2.0 | - | 16.0 |',
   );

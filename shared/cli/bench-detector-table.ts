@@ -1,7 +1,7 @@
 export type Times = {
   readonly suspectedMs: readonly number[];
   readonly trustedMs: readonly number[];
-  /** Of others, by a tab that has thawed; in the mean. */
+  /** Mean number of other nodes that a frozen tab wrongly suspects after it resumes. */
   readonly accusations: number;
 };
 
@@ -11,7 +11,7 @@ export type DetectorFigures = {
   readonly closed: Times;
   readonly killed: Times;
   readonly frozen: Times;
-  /** Null where it was not watched for long enough. */
+  /** False suspicions per hour, or null if the observation was too short to measure them. */
   readonly falsePerHour: number | null;
   readonly framesPerSecond: number;
 };
@@ -22,12 +22,12 @@ const columns = [
   'closed, ms',
   'killed, ms',
   'trusted after a thaw, ms',
-  'accusations by the thawed',
-  'false suspicions an hour',
-  'messages a second and tab',
+  'suspicions by the thawed node',
+  'false suspicions per hour',
+  'messages per second per tab',
 ] as const;
 
-/** A Markdown table; times as mean / 95th percentile. */
+/** Formats the results as a Markdown table. Times are shown as mean / 95th percentile. */
 export function detectorTable(rows: readonly DetectorFigures[]): string {
   const lines = rows.map((row) => [
     row.condition,

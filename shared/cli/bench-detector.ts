@@ -15,7 +15,7 @@ const { seeds, hours, json } = parseBenchArguments(process.argv.slice(2));
 
 const heartbeatMs = 500;
 const ours: Contender = { process: detector, options: parseDetectorOptions({ heartbeatMs }) };
-/** A network in a building. */
+/** A local network without loss. */
 const calm: Condition = {
   nodes: 5,
   lossChance: 0,
@@ -34,7 +34,7 @@ const conditions: readonly (readonly [name: string, condition: Condition])[] = [
   ['5 tabs, 2 of them throttled, 20 % loss', { ...calm, throttled: 2, lossChance: 0.2 }],
 ];
 
-/** Few runs of it: a hundred tabs take a while. */
+/** A hundred tabs. This condition is slow to simulate, so it gets few runs. */
 const crowd: Condition = { ...calm, nodes: 100 };
 const crowdSeeds = 3;
 const crowdHours = 0.02;
@@ -43,7 +43,7 @@ function fixed(timeoutMs: number): Contender {
   return { process: fixedTimeout, options: { heartbeatMs, timeoutMs: Math.max(1, Math.round(timeoutMs)) } };
 }
 
-/** All nodes' times over all seeds. */
+/** Collects the detection times of all nodes over all seeds. */
 function endings(contender: Contender, condition: Condition, ending: Ending, count = seeds): Times {
   const noticed = Array.from({ length: count }, (_, i) => measureEnding(contender, condition, ending, i + 1));
   return {
@@ -57,7 +57,9 @@ function mean(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
-/** The timeout with which the fixed detector notices a killed tab, in the mean, when the other does: tried twice, and moved. */
+/**
+ * Finds, in two iterations, the fixed timeout whose mean detection time for a killed tab equals `wantedMs`.
+ */
 function sameTimeout(condition: Condition, wantedMs: number): number {
   let timeoutMs = wantedMs + heartbeatMs / 2;
   for (let i = 0; i < 2; i++) {
@@ -70,7 +72,7 @@ function quiet(
   contender: Contender,
   condition: Condition,
 ): Pick<DetectorFigures, 'falsePerHour' | 'framesPerSecond'> {
-  // Everybody watches everybody: the work grows with the square.
+  // Every node monitors every other, so the work grows quadratically.
   const runs = Math.max(1, Math.round(hours * (calm.nodes / condition.nodes) ** 2));
   const all = Array.from({ length: runs }, (_, i) => measureQuiet(contender, condition, 1, i + 1));
   return {
@@ -88,7 +90,7 @@ function figures(condition: Condition, contender: Contender, count = seeds): Omi
   };
 }
 
-/** Too short a time to say how often it is wrong. */
+/** Measures only the traffic, because the run is too short to estimate false suspicions. */
 function quietCrowd(contender: Contender): Pick<DetectorFigures, 'falsePerHour' | 'framesPerSecond'> {
   const { framesPerSecond } = measureQuiet(contender, crowd, crowdHours, 1);
   return { falsePerHour: null, framesPerSecond };

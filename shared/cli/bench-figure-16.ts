@@ -3,7 +3,10 @@ import { Command } from 'commander';
 import { measureDowntime } from '../src/sim/index.js';
 import { wholeNumber } from './numbers.js';
 
-/** The paper's lines, in ms, and what its text says of them. */
+/**
+ * The election timeout ranges of the Raft paper's Figure 16, in milliseconds, with the results quoted in its
+ * text.
+ */
 const lines = [
   [150, 150, 'above 10 s'],
   [150, 151, ''],
@@ -16,15 +19,15 @@ const lines = [
   [50, 100, ''],
   [100, 200, ''],
 ] as const;
-/** One way: there and back the paper's 15 ms, and a third of that. */
+/** One-way message delays: half of the paper's 15 ms round trip, and a third of that. */
 const messagesMs = [7.5, 2.5] as const;
 
 const { trials } = new Command('npm run bench -- figure-16')
   .description(
-    'Measures in virtual time for how long five servers of Raft have no leader after theirs has stopped, by the\n' +
-      'range of their election timeouts: Figure 16 of the paper. docs/benchmarks.md says how.',
+    'Measures in virtual time how long a five-server Raft cluster has no leader after a crash, for several\n' +
+      'election timeout ranges. This reproduces Figure 16 of the Raft paper; see docs/benchmarks.md.',
   )
-  .option('--trials <n>', 'leaders that stop, for each range', wholeNumber(10, 100_000), 1_000)
+  .option('--trials <n>', 'number of leader crashes per range', wholeNumber(10, 100_000), 1_000)
   .parse()
   .opts<{ readonly trials: number }>();
 
@@ -39,7 +42,7 @@ console.log(row(columns));
 console.log(row(columns.map(() => '---')));
 for (const [minMs, maxMs, paper] of lines) {
   const measured = messagesMs.flatMap((messageMs) => {
-    // Where all are alike hardly any election ends, and each trial takes long.
+    // With identical timeouts almost every election splits, so each trial is slow.
     const count = maxMs > minMs ? trials : Math.ceil(trials / 10);
     const tookMs = Array.from({ length: count }, (_, i) =>
       measureDowntime({ minMs, maxMs, messageMs }, i + 1),

@@ -12,17 +12,17 @@ const columns = [
   'messages',
   'on paper',
   'bytes',
-  'messages after the answer',
+  'messages after the response',
   'disk writes',
 ];
-const loadColumns = ['protocol', 'nodes', 'commands at once', 'messages', 'bytes', 'disk writes'];
+const loadColumns = ['protocol', 'nodes', 'concurrent commands', 'messages', 'bytes', 'disk writes'];
 const loadedNodes = 5;
 const loads = [1, 20, 100];
 
 new Command('npm run cost --')
   .description(
-    'Plays commands in the simulator, one after the other and then many at once, and counts what each costs\n' +
-      'all nodes together under every protocol: docs/costs.md says what the columns mean.',
+    'Simulates sequential and then concurrent commands under every protocol, and counts the cost of each command\n' +
+      'across all nodes. See docs/costs.md for the meaning of the columns.',
   )
   .parse();
 
@@ -40,7 +40,7 @@ for (const [protocol, onPaper] of Object.entries(messagesOnPaper)) {
 }
 
 console.log(`\n${head(loadColumns)}`);
-// Paxos decides a single value.
+// Single-decree Paxos chooses only one value.
 for (const protocol of Object.keys(messagesOnPaper).filter((name) => name !== 'paxos')) {
   const nodes = protocol === 'pbft' ? pbftNodesMin : loadedNodes;
   for (const atOnce of loads) {

@@ -10,14 +10,14 @@ const folders = runnableProtocols().map(
 
 describe.each(folders)('the README of %s', (protocolName, folder) => {
   const protocol = findProtocol(protocolName);
-  if (protocol === null) throw new Error(`there is no ${protocolName}`);
+  if (protocol === null) throw new Error(`Unknown protocol ${protocolName}.`);
   const { parseOptions } = protocol;
   const defaults = parseOptions({}) as { readonly [name: string]: unknown };
   const rows = documented(folder, defaults);
 
   test('lists every option with its default', () => {
     const listed = Object.fromEntries(rows.map(({ name, byDefault }) => [name, byDefault]));
-    // Options of what a protocol stands on are listed in a README of their own.
+    // Options of an underlying protocol are documented in that protocol's README.
     const known = Object.entries(defaults).map(([name, value]) => [
       name,
       typeof value === 'object' ? '' : String(value),
@@ -25,7 +25,7 @@ describe.each(folders)('the README of %s', (protocolName, folder) => {
     expect(listed).toEqual(Object.fromEntries(known));
   });
 
-  test.each(rows.filter(({ range }) => range !== ''))('$name reaches from $range', ({ name, range }) => {
+  test.each(rows.filter(({ range }) => range !== ''))('rejects values of $name outside the documented range $range', ({ name, range }) => {
     const [min, max] = range.split(' to ').map(Number);
     const refusal = `${name} must be a whole number from ${range}.`;
     for (const beyond of [Number(min) - 1, Number(max) + 1])
@@ -35,7 +35,7 @@ describe.each(folders)('the README of %s', (protocolName, folder) => {
 
 type Row = { readonly name: string; readonly byDefault: string; readonly range: string };
 
-/** The table of options in a README. */
+/** Parses the table of options in a protocol's README. */
 function documented(folder: string, defaults: { readonly [name: string]: unknown }): Row[] {
   const readme = new URL(`../src/${folder}/README.md`, import.meta.url);
   return readFileSync(readme, 'utf8')

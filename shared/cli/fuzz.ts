@@ -7,12 +7,12 @@ type Given = { readonly target?: string; readonly count: number; readonly seed: 
 
 const program = new Command('npm run fuzz --')
   .description(
-    'Gives hostile bytes and hostile messages to the codec, and to hosts of four voters one of whom floods the others. ' +
-      'Exits with 1 when something is thrown past a boundary, a host or the heap grows beyond its bound, or the honest go on no more.',
+    'Feeds malformed bytes and messages to the codec, and to four-voter clusters in which one voter floods the others. ' +
+      'Exits with 1 if an error escapes a boundary, a runtime or the heap exceeds its bound, or the correct nodes stop making progress.',
   )
-  .addOption(new Option('--target <name>', 'this target alone; all without it').choices(targets))
-  .option('--count <n>', 'inputs for each target', wholeNumber(1, 100_000_000), 20_000)
-  .option('--seed <n>', 'equal seeds give equal inputs', wholeNumber(0, 2 ** 32 - 1), 1);
+  .addOption(new Option('--target <name>', 'fuzz only this target (default: all)').choices(targets))
+  .option('--count <n>', 'number of inputs per target', wholeNumber(1, 100_000_000), 20_000)
+  .option('--seed <n>', 'random seed; the same seed gives the same inputs', wholeNumber(0, 2 ** 32 - 1), 1);
 
 const { target, count, seed } = program.parse().opts<Given>();
 
@@ -22,8 +22,8 @@ for (const name of target === undefined ? targets : [target]) {
   const seconds = ((performance.now() - startedMs) / 1000).toFixed(1);
   const grownKb = Math.round(heapGrownBytes / 1024);
   console.log(
-    `${name}: ${inputs} inputs, ${accepted} accepted, ${refused} refused, ${ends} nodes ended, ` +
-      `at most ${heldMax} values in a part of a host, heap ${grownKb} KB larger than halfway, ${seconds} s`,
+    `${name}: ${inputs} inputs, ${accepted} accepted, ${refused} rejected, ${ends} nodes halted, ` +
+      `at most ${heldMax} values retained per runtime component, heap grew by ${grownKb} KB in the second half, ${seconds} s`,
   );
   for (const fault of faults) console.error(`${name}: ${fault}`);
   if (faults.length > 0) process.exitCode = 1;

@@ -11,14 +11,14 @@ import {
 
 const usage = `npm run bench -- gossip [--nodes LIST] [--failing LIST] [--seeds N] [--json]
 
-Measures gossip broadcast in virtual time, without browsers: Plumtree over HyParView, flooding over the same overlay, and
-fan-out gossip, before and after a part of the nodes fails at once. Exits with 1 when a target is missed.
-  --nodes    how many nodes: 10,100,1000,10000 if not given
-  --failing  per cent that fail: 30,50,80 if not given
-  --seeds    seeds for each; 20 to 100 nodes, 5 for 1,000 and 2 for 10,000 if not given
-  --json     the rows as JSON on stdout`;
+Measures gossip broadcast in virtual time, before and after some of the nodes fail at once. Compares Plumtree over
+HyParView, flooding over the same overlay, and fan-out gossip. Exits with 1 if a target is missed.
+  --nodes    cluster sizes (default: 10,100,1000,10000)
+  --failing  percentages of nodes that fail (default: 30,50,80)
+  --seeds    seeds per case (default: 20 for up to 100 nodes, 5 for 1,000 and 2 for 10,000)
+  --json     print the rows as JSON`;
 
-/** What is aimed for, from the project's requirements. */
+/** Performance targets from the project's requirements. */
 const targets = {
   redundancyBelow: 0.1,
   redundancyAtNodes: 10_000,
@@ -61,7 +61,7 @@ function numbersOf(name: string, text: string, min: number, max: number): readon
   return text.split(',').map((word) => {
     const value = Number(word);
     if (!Number.isInteger(value) || value < min || value > max)
-      throw new UsageError(`${name} ${text}: give whole numbers from ${min} to ${max}`);
+      throw new UsageError(`${name} ${text}: expected integers from ${min} to ${max}`);
     return value;
   });
 }
@@ -123,7 +123,7 @@ function cellsOf({ nodes, when, how, ...row }: Row): readonly string[] {
   ];
 }
 
-/** A table in Markdown, so that it can go into the docs as it is. */
+/** Formats the rows as a Markdown table that can be pasted into the documentation. */
 function tableOf(rows: readonly Row[]): string {
   const lines = [headings, headings.map(() => '---'), ...rows.map(cellsOf)];
   return lines.map((cells) => `| ${cells.join(' | ')} |`).join('\n');

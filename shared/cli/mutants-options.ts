@@ -19,7 +19,7 @@ type Given = {
   readonly json: boolean;
 };
 
-/** Reads the command line. Ends the process with a message when it can't be understood, or `--help` was asked for. */
+/** Parses the command line. Prints a message and exits for invalid arguments or `--help`. */
 export function parseMutantsArguments(
   argv: readonly string[],
   program = createMutantsProgram(),
@@ -32,25 +32,27 @@ export function parseMutantsArguments(
   const unknown = names.find((name) => !all.some((mutant) => mutant.name === name));
   if (unknown !== undefined) {
     const known = all.map(({ name }) => name).join(', ');
-    program.error(`error: ${given.protocol} has no mutant "${unknown}". There are ${known}.`);
+    program.error(`error: ${given.protocol} has no mutant "${unknown}". Available: ${known}.`);
   }
   return { ...given, mutants: all.filter(({ name }) => names.includes(name)) };
 }
 
-/** The command line itself; the tests make its errors throw. */
+/**
+ * Defines the command-line interface. It is separate from parsing so that tests can make its errors throw.
+ */
 export function createMutantsProgram(): Command {
   return new Command('npm run mutants --')
     .description(
-      "Breaks a protocol's rules and its host's on purpose, one at a time, and runs the simulator on each: it must find " +
-        'the break within the stated number of seeds, by the rule that is broken. Then the unbroken protocol must stay ' +
-        'clean over ten times as many seeds. Exits with 1 when a mutant is not found, or is found by another rule, or ' +
-        'the unbroken protocol is not clean.',
+      'Injects deliberate bugs into a protocol or its runtime, one at a time, and checks that the simulator detects each ' +
+        'within the stated number of seeds and by the expected invariant. The original protocol must then pass ten times ' +
+        'as many seeds. Exits with 1 if a mutant is not detected or is detected by another invariant, or if the original ' +
+        'protocol fails.',
     )
     .addOption(
-      new Option('--protocol <name>', 'whose rules to break').choices(protocolsWithMutants()).default('raft'),
+      new Option('--protocol <name>', 'the protocol to mutate').choices(protocolsWithMutants()).default('raft'),
     )
-    .option('--only <names>', 'these mutants alone, with commas between them')
-    .option('--workers <n>', 'mutants at a time', wholeNumber(1, 256), availableParallelism())
-    .option('--no-baseline', 'do not run the unbroken protocol, which takes most of the time')
-    .option('--json', 'one line of JSON a mutant, and one for the unbroken protocol', false);
+    .option('--only <names>', 'comma-separated list of mutants to run')
+    .option('--workers <n>', 'number of mutants to run concurrently', wholeNumber(1, 256), availableParallelism())
+    .option('--no-baseline', 'skip the run of the original protocol, which takes most of the time')
+    .option('--json', 'print one JSON line per mutant, and one for the original protocol', false);
 }

@@ -2,7 +2,7 @@ import type { Finding, Mutant } from '../mutants/index.js';
 
 const columns = ['mutant', 'what it breaks', 'found by', 'seed / bound', 'nodes', 'seconds'] as const;
 
-/** The findings as a Markdown table, in the order of the mutants. */
+/** Formats the results as a Markdown table, in the order of the mutants. */
 export function mutantsTable(mutants: readonly Mutant[], findings: readonly Finding[]): string {
   const rows = mutants.flatMap((mutant) => {
     const finding = findings.find(({ name }) => name === mutant.name);
@@ -22,15 +22,15 @@ function rowOf({ name, breaks, seedsMax, nodes }: Mutant, { rule, seed, seconds 
   ];
 }
 
-/** What is wrong with a finding, in a sentence; null when it is as it must be. */
+/** Returns a message if the mutant was not detected as expected, and otherwise null. */
 export function complaintOf({ seedsMax, foundBy }: Mutant, finding: Finding): string | null {
   const { name, verdict, rule, seed, why } = finding;
   switch (verdict) {
     case 'found':
       return null;
     case 'not-found':
-      return `${name}: nothing fell in ${seedsMax} seeds; ${foundBy.join(' or ')} should have`;
+      return `${name}: no violation in ${seedsMax} seeds; expected ${foundBy.join(' or ')}`;
     case 'wrong-rule':
-      return `${name}: seed ${seed} broke ${rule}, and should have broken ${foundBy.join(' or ')}: ${why}`;
+      return `${name}: seed ${seed} violated ${rule} instead of ${foundBy.join(' or ')}: ${why}`;
   }
 }

@@ -8,7 +8,7 @@ import { Summary } from './summary.js';
 import { Workers } from './workers.js';
 
 const options = parseMutantsArguments(process.argv.slice(2));
-/** The unbroken protocol must stay clean over so many times the largest bound. */
+/** The original protocol must pass this multiple of the largest seed bound of any mutant. */
 const baselineFactor = 10;
 
 async function main(): Promise<number> {
@@ -33,11 +33,11 @@ async function main(): Promise<number> {
 
 function mutantAt(at: number): Mutant {
   const mutant = options.mutants[at];
-  if (mutant === undefined) throw new RangeError(`there is no mutant ${at}`);
+  if (mutant === undefined) throw new RangeError(`There is no mutant at index ${at}.`);
   return mutant;
 }
 
-/** The unbroken protocol, at each number of nodes that a mutant has. Answers whether it stayed clean. */
+/** Runs the original protocol at each cluster size that a mutant uses. Returns whether all seeds passed. */
 async function runBaseline(): Promise<boolean> {
   const { mutants } = options;
   let isClean = true;
@@ -58,10 +58,10 @@ async function runUnbroken(nodes: number, count: number): Promise<boolean> {
     const seeds = Array.from({ length: count }, (_, i) => i + 1);
     for await (const report of runInOrder(seeds, threads.runners)) {
       summary.add(report);
-      showProgress(`${summary.seeds} of ${count} seeds of the unbroken ${protocol}`);
+      showProgress(`${summary.seeds} of ${count} seeds of the original ${protocol}`);
       const { verdict, seed, why } = report;
       if (verdict !== 'violated' && verdict !== 'undecided') continue;
-      console.error(`unbroken, ${nodes} nodes, seed ${seed}: ${verdict}: ${why}`);
+      console.error(`original protocol, ${nodes} nodes, seed ${seed}: ${verdict}: ${why}`);
     }
   } finally {
     await threads.close();
@@ -69,11 +69,11 @@ async function runUnbroken(nodes: number, count: number): Promise<boolean> {
   showProgress('');
   const seconds = (performance.now() - startedMs) / 1000;
   if (json) console.log(JSON.stringify({ unbroken: protocol, nodes, seeds: count, clean: summary.isGood }));
-  else console.log(`\nunbroken, ${nodes} nodes: ${summary.text(seconds, workers)}`);
+  else console.log(`\noriginal protocol, ${nodes} nodes: ${summary.text(seconds, workers)}`);
   return summary.isGood;
 }
 
-/** A line that the next one takes the place of; none where nobody watches. */
+/** Overwrites the progress line. Prints nothing if stderr is not a terminal or the output is JSON. */
 function showProgress(text: string): void {
   if (process.stderr.isTTY && !options.json) process.stderr.write(`\r\u001b[K${text}`);
 }

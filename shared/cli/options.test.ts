@@ -7,7 +7,7 @@ function words(command: string): string[] {
 }
 
 describe("the simulator's command line", () => {
-  test('runs 200 seeds of five Raft nodes under the whole swarm when nothing is said', () => {
+  test('defaults to 200 seeds of five Raft nodes with all fault kinds', () => {
     const options = parseArguments([]);
     expect(options).toMatchObject({ protocol: 'raft', nodes: 5, steps: 4_000, actions: null, shrink: true });
     expect(options.seeds).toHaveLength(200);
@@ -15,12 +15,12 @@ describe("the simulator's command line", () => {
     expect(options.faults).toEqual(new Set(faultKinds));
   });
 
-  test('uses one thread for few seeds, and as many as it is told for any', () => {
+  test('uses one thread for few seeds unless --workers is given', () => {
     expect(parseArguments(['--seeds', '50']).workers).toBe(1);
     expect(parseArguments(['--seeds', '5', '--workers', '3']).workers).toBe(3);
   });
 
-  test('takes some kinds of fault, all, or none', () => {
+  test('accepts a subset of fault kinds, all of them or none', () => {
     expect(parseArguments(['--faults', 'pauses,loss']).faults).toEqual(new Set(['pauses', 'loss']));
     expect(parseArguments(['--faults', 'none']).faults).toEqual(new Set());
     expect(parseArguments(['--faults', 'swarm']).faults).toEqual(new Set(faultKinds));
@@ -32,23 +32,23 @@ describe("the simulator's command line", () => {
     [['--faults', 'crashes,torn', '--seed', '7', '--actions', 'crashes-1,crashes-12']],
     [['--seed', '7', '--actions', 'none']],
     [['--seed', '7', '--liars', 'beyond']],
-  ])('prints a command that runs a seed as %j would', (argv) => {
+  ])('prints a command that reproduces a seed run with %j', (argv) => {
     const options = parseArguments(argv);
     const again = parseArguments(words(repeatCommand(options, 7)));
     expect(again).toEqual({ ...options, seeds: [7], workers: 1 });
   });
 
   test.each<[string[], string | RegExp]>([
-    [['--nodes', '0'], 'Give a whole number from 1 to 16.'],
-    [['--seeds', ''], 'Give a whole number from 1 to 10000000.'],
-    [['--faults', 'crashes,rain'], /There is no fault rain. Give swarm, none, or some of loss, delay/],
+    [['--nodes', '0'], 'Expected an integer from 1 to 16.'],
+    [['--seeds', ''], 'Expected an integer from 1 to 10000000.'],
+    [['--faults', 'crashes,rain'], /Unknown fault rain. Expected swarm, none, or a subset of loss, delay/],
     [['--protocol', 'chance'], 'Allowed choices are'],
     [['--seed', '7', '--from', '3'], "cannot be used with option '--from <seed>'"],
-    [['--transcript'], '--transcript is about one run: give its --seed too.'],
-    [['--actions', 'crashes-1'], '--actions is about one run: give its --seed too.'],
-    [['--seed', '7', '--actions', 'crashes'], '"crashes" names no action. Give a kind of fault and a number'],
-    [['--from', '4294967295', '--seeds', '2'], 'seeds end at 4294967295'],
-  ])('says of %j what is wrong and what to give', (argv, message) => {
+    [['--transcript'], '--transcript applies to a single run and requires --seed.'],
+    [['--actions', 'crashes-1'], '--actions applies to a single run and requires --seed.'],
+    [['--seed', '7', '--actions', 'crashes'], '"crashes" is not an action. Expected a fault kind and a number'],
+    [['--from', '4294967295', '--seeds', '2'], 'the largest seed is 4294967295'],
+  ])('rejects %j with an explanation', (argv, message) => {
     const program = createProgram()
       .exitOverride()
       .configureOutput({ writeErr: () => undefined });

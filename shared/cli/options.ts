@@ -3,7 +3,10 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 import { type FaultKind, faultKinds, faultyMsMax, seedMax, simulated } from '../src/sim/index.js';
 import { wholeNumber } from './numbers.js';
 
-/** Whom the seed draws, where `liars` are among the faults; or in every seed one more than the protocol bears. */
+/**
+ * How Byzantine nodes are selected. `drawn`: each seed samples them, if Byzantine faults are enabled.
+ * `beyond`: every seed has one more than the protocol tolerates.
+ */
 export type WhoLies = 'drawn' | 'beyond';
 
 export type CliOptions = {
@@ -11,13 +14,13 @@ export type CliOptions = {
   readonly nodes: number;
   readonly seeds: readonly number[];
   readonly steps: number;
-  /** Virtual ms. */
+  /** Virtual time in milliseconds at which fault injection ends at the latest. */
   readonly until: number;
   readonly faults: ReadonlySet<FaultKind>;
   readonly liars: WhoLies;
-  /** Of the actions that the seed draws only these; null for all. */
+  /** Restricts the seed's sampled fault actions to these IDs. Null allows all. */
   readonly actions: ReadonlySet<string> | null;
-  /** Whether other hosts go on from images in the middle of each run. */
+  /** Whether to restore every runtime from a checkpoint in the middle of each run. */
   readonly images: boolean;
   readonly workers: number;
   readonly json: boolean;
@@ -43,28 +46,28 @@ type Given = {
   readonly transcript: boolean;
 };
 
-/** Below so many seeds, starting more workers takes longer than it saves. */
+/** Up to this many seeds, starting worker threads takes longer than it saves. */
 const seedsForWorkersMin = 50;
 
-/** Reads the command line. Ends the process with a message when it can't be understood, or `--help` was asked for. */
+/** Parses the command line. Prints a message and exits for invalid arguments or `--help`. */
 export function parseArguments(argv: readonly string[], program = createProgram()): CliOptions {
   program.parse(argv, { from: 'user' });
   const given = program.opts<Given>();
-  const { seed, from, seeds: count, actions = null, ...rest } = given;
+  const { seed, from, seeds: count, actions = null, liars, images, ...rest } = given;
   if (seed === undefined) {
     for (const name of ['transcript', 'actions'] as const) {
-      if (given[name]) program.error(`error: --${name} is about one run: give its --seed too.`);
+      if (given[name]) program.error(`error: --${name} applies to a single run and requires --seed.`);
     }
     if (from + count - 1 > seedMax) {
-      program.error(`error: seeds end at ${seedMax}: give a smaller --from, or fewer --seeds.`);
+      program.error(`error: the largest seed is ${seedMax}: use a smaller --from or fewer --seeds.`);
     }
   }
   const seeds = seed === undefined ? Array.from({ length: count }, (_, i) => from + i) : [seed];
   const workers = given.workers ?? (seeds.length > seedsForWorkersMin ? availableParallelism() : 1);
-  return { ...rest, seeds, actions, workers };
+  return { ...rest, seeds, actions, liars, images, workers };
 }
 
-/** The command that runs one seed again as `options` ran it, or with other faults. */
+/** Returns the command line that reproduces one seed with these options. */
 export function repeatCommand(
   {
     protocol,
@@ -91,65 +94,67 @@ function listOf(names: ReadonlySet<string>): string {
   return names.size === 0 ? 'none' : [...names].join(',');
 }
 
-/** The command line itself; the tests make its errors throw. */
+/**
+ * Defines the command-line interface. It is separate from parsing so that tests can make its errors throw.
+ */
 export function createProgram(): Command {
   const seedNumber = wholeNumber(0, seedMax);
   return new Command('npm run sim --')
     .description(
-      'Runs a protocol in a simulated world of faults, many seeds of it, and checks its rules after every step. ' +
-        'Exits with 1 when a rule fell or a history could not be decided, and prints the command that repeats the ' +
-        'run and the smallest part of its faults that breaks the same rule.',
+      'Simulates a protocol under injected faults for many seeds, and checks its invariants after every step. ' +
+        'Exits with 1 if an invariant is violated or a history cannot be checked. It then prints the command that ' +
+        'reproduces the run, and the smallest fault schedule that violates the same invariant.',
     )
-    .addOption(new Option('--protocol <name>', 'which protocol').choices(simulated()).default('raft'))
-    .option('--nodes <n>', 'how many nodes; in many seeds not all of them vote', wholeNumber(1, 16), 5)
-    .option('--seeds <n>', 'how many seeds', wholeNumber(1, 10_000_000), 200)
+    .addOption(new Option('--protocol <name>', 'the protocol to simulate').choices(simulated()).default('raft'))
+    .option('--nodes <n>', 'number of nodes; in many seeds, not all of them are voters', wholeNumber(1, 16), 5)
+    .option('--seeds <n>', 'number of seeds', wholeNumber(1, 10_000_000), 200)
     .option('--from <seed>', 'the first seed', seedNumber, 1)
     .addOption(
-      new Option('--seed <seed>', 'this seed alone').argParser(seedNumber).conflicts(['seeds', 'from']),
+      new Option('--seed <seed>', 'run only this seed').argParser(seedNumber).conflicts(['seeds', 'from']),
     )
-    .option('--steps <n>', 'steps of processes before the faults end', wholeNumber(100, 10_000_000), 4000)
+    .option('--steps <n>', 'number of process steps before fault injection ends', wholeNumber(100, 10_000_000), 4000)
     .option(
       '--until <ms>',
-      'virtual time when the faults end at the latest',
+      'virtual time at which fault injection ends at the latest',
       wholeNumber(1, faultyMsMax),
       faultyMsMax,
     )
     .addOption(
-      new Option('--faults <list>', `swarm, none, or some of ${faultKinds.join(', ')}`)
+      new Option('--faults <list>', `swarm, none, or a comma-separated subset of ${faultKinds.join(', ')}`)
         .argParser(parseFaults)
         .default(new Set(faultKinds), 'swarm'),
     )
     .addOption(
       new Option(
         '--liars <who>',
-        'drawn: as each seed draws them, where liars are among the faults; beyond: in every seed one more than the protocol ' +
-          'bears, all colluding, to see which rules fall, which is no failure',
+        'drawn: each seed samples Byzantine nodes, if that fault is enabled; beyond: every seed has one more colluding node ' +
+          'than the protocol tolerates, to show which invariants are violated, which does not count as a failure',
       )
         .choices(['drawn', 'beyond'])
         .default('drawn'),
     )
     .option(
       '--actions <list>',
-      "of the seed's drawn fault actions only these, such as crashes-3,pauses-1, or none",
+      "keep only these of the seed's sampled fault actions, such as crashes-3,pauses-1, or none",
       parseActions,
     )
     .addOption(
       new Option(
         '--images',
-        'each seed twice: in its middle all labs stand still, and the second time other hosts go on from images of these; both have to go ' +
-          'through the same. Nobody lies then',
+        'run each seed twice with a pause in the middle, restoring all runtimes from checkpoints the second time, and check ' +
+          'that both runs are identical; disables Byzantine nodes',
       )
         .default(false)
         .conflicts(['liars', 'transcript']),
     )
     .option(
       '--workers <n>',
-      `threads to run seeds on (all cores above ${seedsForWorkersMin} seeds)`,
+      `number of threads (default: all cores for more than ${seedsForWorkersMin} seeds)`,
       wholeNumber(1, 256),
     )
-    .option('--json', 'one line of JSON a seed', false)
-    .option('--no-shrink', 'do not look for a smaller schedule of faults when a rule fell')
-    .option('--transcript', 'tell the run of one seed line by line', false);
+    .option('--json', 'print one JSON line per seed', false)
+    .option('--no-shrink', 'do not search for a smaller fault schedule after a violation')
+    .option('--transcript', 'print a line-by-line transcript of one seed', false);
 }
 
 function parseFaults(text: string): ReadonlySet<FaultKind> {
@@ -160,7 +165,7 @@ function parseFaults(text: string): ReadonlySet<FaultKind> {
     const kind = faultKinds.find((known) => known === name);
     if (kind === undefined) {
       throw new InvalidArgumentError(
-        `There is no fault ${name}. Give swarm, none, or some of ${faultKinds.join(', ')}.`,
+        `Unknown fault ${name}. Expected swarm, none, or a subset of ${faultKinds.join(', ')}.`,
       );
     }
     return kind;
@@ -174,7 +179,7 @@ function parseActions(text: string): ReadonlySet<string> {
   for (const id of ids) {
     if (faultKinds.some((kind) => id.startsWith(`${kind}-`) && /^[1-9]\d*$/.test(id.slice(kind.length + 1))))
       continue;
-    throw new InvalidArgumentError(`"${id}" names no action. Give a kind of fault and a number: crashes-3.`);
+    throw new InvalidArgumentError(`"${id}" is not an action. Expected a fault kind and a number, such as crashes-3.`);
   }
   return new Set(ids);
 }

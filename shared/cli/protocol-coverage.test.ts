@@ -13,7 +13,7 @@ test('every protocol name is registered', () => {
 });
 
 test.each<[string, readonly string[]]>([
-  ['the list from which tests and the lobby derive theirs', runnableProtocols()],
+  ['the list of runnable protocols', runnableProtocols()],
   ['the swarm', planSwarm(0.001).map(({ protocol }) => protocol)],
   ['the fuzzer', targets],
   ['the mutant catalogue', protocolsWithMutants()],

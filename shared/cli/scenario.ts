@@ -19,13 +19,15 @@ const queryMax = 8_000;
 type Options = { readonly rewrite: boolean };
 
 function findScenarios(): readonly string[] {
-  // From shared/dist/cli, where this file is run.
+  // The path is relative to shared/dist/cli, where the compiled file runs.
   const sources = path.join(import.meta.dirname, '../../src');
   const files = readdirSync(sources, { recursive: true, encoding: 'utf8' }).sort();
   return files.filter((file) => file.endsWith('.scenario')).map((file) => path.join(sources, file));
 }
 
-/** Plays one file. Answers whether all came as it is written there, or was written there now. */
+/**
+ * Runs one scenario file. Returns whether the result matches its transcript, or the transcript was rewritten.
+ */
 async function playFile(file: string, { rewrite }: Options): Promise<boolean> {
   const source = readFileSync(file, 'utf8');
   const script = parseScript(source);
@@ -33,19 +35,22 @@ async function playFile(file: string, { rewrite }: Options): Promise<boolean> {
     script.map(({ step }) => step),
     new VirtualStage(),
   );
-  // A scenario that fails is no transcript to keep.
+  // Do not save the transcript of a failed scenario.
   if (rewrite && played.failure === null) {
     writeFileSync(file, rewriteScript(source, played));
     console.log(`${file}: written`);
     return true;
   }
   const difference = describeDifference(script, played);
-  console.log(difference === null ? `${file}: as written` : `${file}:\n${difference}`);
-  if (difference !== null) console.log(`see it: npm start, then open ${addressOf(script)}`);
+  console.log(difference === null ? `${file}: ok` : `${file}:\n${difference}`);
+  if (difference !== null) console.log(`to view it: npm start, then open ${addressOf(script)}`);
   return difference === null;
 }
 
-/** A page that plays the same commands, or where the file can be opened: what is longer no server takes as an address. */
+/**
+ * Returns the URL of a page that replays the script. If that would be too long for a server, returns
+ * instructions for opening the file instead.
+ */
 function addressOf(script: readonly ScriptStep[]): string {
   const scenario = formatScript(script.map(({ step }) => step));
   const query = new URLSearchParams({ scenario, version: quorateVersion }).toString();
@@ -56,11 +61,11 @@ function addressOf(script: readonly ScriptStep[]): string {
 async function main(): Promise<number> {
   const program = new Command('npm run scenario --')
     .description(
-      'Plays scenarios (docs/scenarios.md) in the simulator and compares what happens with the transcripts in the files.\n' +
-        'Exits with 1 when something differs, an expectation fails or a rule falls.',
+      'Runs scenarios (docs/scenarios.md) in the simulator and compares the results with the transcripts in the files.\n' +
+        'Exits with 1 if a transcript differs, an expectation fails or an invariant is violated.',
     )
-    .argument('[files...]', 'scenario files; all that there are without one')
-    .option('--rewrite', 'write the transcripts of this run into the files', false)
+    .argument('[files...]', 'scenario files (default: all)')
+    .option('--rewrite', 'update the transcripts in the files', false)
     .parse();
   let failed = 0;
   const files = program.args.length > 0 ? program.args : findScenarios();

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { runInOrder, type SeedRunner } from './seed-pool.js';
 
-/** Runners whose seeds end when a test says so. */
+/** Creates runners whose seeds finish only when the test calls `end`. */
 function held(count: number) {
   const open = new Map<number, (report: string) => void>();
   const started: number[] = [];
@@ -20,15 +20,15 @@ async function collect(reports: AsyncGenerator<string>): Promise<string[]> {
   return all;
 }
 
-describe('seeds on several runners', () => {
-  test('are reported in their order, whichever ends first', async () => {
+describe('runSeedsInOrder', () => {
+  test('yields reports in seed order, regardless of which finishes first', async () => {
     const { runners, end } = held(3);
     const all = collect(runInOrder([1, 2, 3], runners));
     for (const seed of [3, 2, 1]) end(seed);
     expect(await all).toEqual(['report 1', 'report 2', 'report 3']);
   });
 
-  test('run as many at once as there are runners, and each runner one after the other', async () => {
+  test('runs one seed at a time on each runner', async () => {
     const { runners, started, end } = held(2);
     const reports = runInOrder([1, 2, 3, 4], runners);
     const first = reports.next();
@@ -41,7 +41,7 @@ describe('seeds on several runners', () => {
     expect(second.value).toBe('report 2');
   });
 
-  test('do not run far ahead of the one that is waited for', async () => {
+  test('limits how far it runs ahead of an unfinished seed', async () => {
     const started: number[] = [];
     const slow = new Promise<number>(() => undefined);
     const runner: SeedRunner<number> = async (seed) => {
@@ -54,7 +54,7 @@ describe('seeds on several runners', () => {
     expect(started).toHaveLength(32);
   });
 
-  test('run one after the other, none ahead, on one runner', async () => {
+  test('does not run ahead with a single runner', async () => {
     const { runners, started, end } = held(1);
     const first = runInOrder([1, 2, 3], runners).next();
     end(1);
@@ -62,7 +62,7 @@ describe('seeds on several runners', () => {
     expect(started).toEqual([1]);
   });
 
-  test('fail as the runner failed', async () => {
+  test("rejects with a runner's error", async () => {
     const broken: SeedRunner<string> = async (seed) => {
       if (seed === 2) throw new RangeError('no such seed');
       return `report ${seed}`;

@@ -1,10 +1,10 @@
-/** Runs one seed somewhere; asked for the next only when it has answered. */
+/** Runs one seed. A runner is not called again until its previous call has resolved. */
 export type SeedRunner<Report> = (seed: number) => Promise<Report>;
 
-/** Reports that may wait for an earlier seed's, for each of several runners. */
+/** Maximum number of reports per runner that may wait for an earlier seed to finish. */
 const aheadMax = 16;
 
-/** Runs seeds on all runners at once, and hands their reports on in the order of the seeds. */
+/** Runs seeds concurrently on all runners and yields the reports in seed order. */
 export async function* runInOrder<Report>(
   seeds: readonly number[],
   runners: readonly SeedRunner<Report>[],
@@ -21,7 +21,7 @@ export async function* runInOrder<Report>(
   for (const report of started) yield await report;
 }
 
-/** Gives each seed the next runner that is free. */
+/** Assigns each seed to the next idle runner. */
 class Pool<Report> {
   readonly #free: SeedRunner<Report>[];
   readonly #waiting: ((runner: SeedRunner<Report>) => void)[] = [];

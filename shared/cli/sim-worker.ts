@@ -1,4 +1,4 @@
-// One thread of the simulator: is sent seeds, one at a time, and answers each with its report.
+// Simulator worker thread: receives one seed at a time and responds with its report.
 import { parentPort, workerData } from 'node:worker_threads';
 import { runSeed, type SeedTask, seedOptions } from '../src/sim/index.js';
 

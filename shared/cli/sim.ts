@@ -47,7 +47,7 @@ async function main(): Promise<number> {
   return summary.isGood ? 0 : 1;
 }
 
-/** A line of JSON for each seed; else what is wrong with one, in words. */
+/** Prints a seed's report: a JSON line with `--json`, and a description if the seed failed. */
 function tell(report: SeedReport): void {
   const isBad = report.verdict === 'violated' || report.verdict === 'undecided';
   const shrunk =
@@ -62,17 +62,20 @@ function tell(report: SeedReport): void {
   const liars = Object.entries(report.liars).map(
     ([node, strategies]) => `${node} (${strategies.join(', ')})`,
   );
-  if (liars.length > 0) console.error(`liars: ${liars.join(', ')}`);
+  if (liars.length > 0) console.error(`Byzantine nodes: ${liars.join(', ')}`);
   console.error(`repeat: ${repeatCommand(options, report.seed)}`);
   if (shrunk !== null) printShrunk(shrunk, report);
   if (shrunk === null) printAddress(options, report);
   else printAddress({ ...options, ...asAsked(shrunk) }, shrunk.report);
 }
 
-/** Where the run can be seen. Of a failure detector alone nobody tells anything, and images belong to no one run. */
+/**
+ * Prints the URL that replays the run. A failure detector on its own has no trace, and a checkpoint
+ * comparison is not a single run.
+ */
 function printAddress(task: SeedTask, report: SeedReport): void {
   if (task.images || findProtocol(task.protocol) === null) return;
-  console.error(`see it: npm start, then open http://localhost:3000/alone/?${seedQuery(task, report)}`);
+  console.error(`to view it: npm start, then open http://localhost:3000/alone/?${seedQuery(task, report)}`);
 }
 
 function printJson({ schedule, ...report }: SeedReport, shrunk: Shrunk | null): void {
@@ -86,7 +89,7 @@ function printJson({ schedule, ...report }: SeedReport, shrunk: Shrunk | null): 
 function printShrunk(shrunk: Shrunk, { schedule }: SeedReport): void {
   const { faults, actions, report, runs } = shrunk;
   console.error(
-    `shrunk in ${runs} runs from ${schedule.length} actions to ${actions.length}, with faults of ${[...faults].join(', ') || 'no kind'}:`,
+    `shrunk in ${runs} runs from ${schedule.length} actions to ${actions.length}, with fault kinds: ${[...faults].join(', ') || 'none'}`,
   );
   for (const action of actions)
     console.error(`  ${action.atMs.toFixed(3).padStart(10)} ms  ${actionText(action)}`);
@@ -98,7 +101,7 @@ function shrunkCommand(shrunk: Shrunk): string {
   return repeatCommand({ ...options, ...asAsked(shrunk) }, shrunk.report.seed);
 }
 
-/** The shrunk run as one would ask for it. */
+/** Returns the task options that reproduce the shrunk run. */
 function asAsked({ steps, untilMs, faults, actions }: Shrunk): Partial<SeedTask> {
   return { steps, until: untilMs ?? options.until, faults, actions: new Set(actions.map(({ id }) => id)) };
 }

@@ -31,18 +31,18 @@ function summaryOf(...verdicts: SeedVerdict[]): Summary {
 }
 
 describe('the summary of a batch of seeds', () => {
-  test('adds up what all of them came to', () => {
+  test('sums the results of all seeds', () => {
     expect(summaryOf('clean', 'clean').text(2, 1)).toBe(
-      '2 seeds: 2 clean, 0 violated, 0 undecided; 8000 steps, 4000 a second, 60 writes acknowledged, ' +
+      '2 seeds: 2 clean, 0 violated, 0 undecided; 8000 steps, 4000 per second, 60 writes acknowledged, ' +
         '20 s of virtual time in 2.0 s',
     );
   });
 
-  test('tells steps for each thread', () => {
-    expect(summaryOf('clean', 'clean').text(2, 2)).toContain('2000 a second on each of 2 threads');
+  test('reports the steps per second for each thread', () => {
+    expect(summaryOf('clean', 'clean').text(2, 2)).toContain('2000 per second on each of 2 threads');
   });
 
-  test('counts runs of too few nodes by themselves: neither clean nor bad', () => {
+  test('counts runs with too few nodes separately, as neither clean nor failed', () => {
     const summary = summaryOf('clean', 'too-few-nodes');
     expect(summary.text(1, 1)).toContain(
       '1 clean, 0 violated, 0 undecided, 1 safe with too few nodes for progress;',
@@ -50,7 +50,7 @@ describe('the summary of a batch of seeds', () => {
     expect(summary.isGood).toBe(true);
   });
 
-  test('counts runs of clocks beyond the bound by themselves, and those of them that read what was stale', () => {
+  test('counts runs with clocks beyond the drift bound separately, and how many had stale reads', () => {
     const summary = summaryOf('clean', 'beyond-clock-bound');
     summary.add({ ...report('beyond-clock-bound'), rule: 'linearizability' });
     expect(summary.text(1, 1)).toContain(
@@ -59,18 +59,18 @@ describe('the summary of a batch of seeds', () => {
     expect(summary.isGood).toBe(true);
   });
 
-  test('counts runs with too many liars by themselves, and those of them in which a rule fell', () => {
+  test('counts runs with too many Byzantine nodes separately, and how many violated an invariant', () => {
     const summary = summaryOf('clean', 'too-many-liars');
     const fell = { ...report('too-many-liars'), rule: 'one-prepared' };
     summary.add({ ...fell, fallen: ['one-prepared'] });
     summary.add({ ...fell, fallen: ['one-prepared', 'agreement'] });
     expect(summary.text(1, 1)).toContain(
-      '1 clean, 0 violated, 0 undecided, 3 with too many liars, 2 of them with a rule that fell (one-prepared 2, agreement 1);',
+      '1 clean, 0 violated, 0 undecided, 3 with too many Byzantine nodes, 2 of them with a violation (one-prepared 2, agreement 1);',
     );
     expect(summary.isGood).toBe(true);
   });
 
-  test('is bad with a rule that fell, and with a history that nobody could decide', () => {
+  test('fails if an invariant was violated or a history was undecided', () => {
     expect(summaryOf('clean', 'violated').isGood).toBe(false);
     expect(summaryOf('clean', 'undecided').isGood).toBe(false);
   });

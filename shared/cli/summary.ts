@@ -1,11 +1,11 @@
 import type { SeedReport, SeedVerdict } from '../src/sim/index.js';
 
-/** Adds up what the seeds of one call came to. */
+/** Accumulates the results of a batch of simulated seeds. */
 export class Summary {
   readonly #verdicts = new Map<SeedVerdict, number>();
   #stale = 0;
   #misled = 0;
-  /** In how many runs with too many liars each rule fell. */
+  /** For each invariant, the number of runs with too many Byzantine nodes that violated it. */
   readonly #fallen = new Map<string, number>();
   #seeds = 0;
   #steps = 0;
@@ -18,7 +18,7 @@ export class Summary {
     return this.#seeds;
   }
 
-  /** No rule fell, and every history was decided. */
+  /** Whether no invariant was violated and every history could be checked. */
   get isGood(): boolean {
     return this.#count('violated') + this.#count('undecided') === 0;
   }
@@ -35,7 +35,7 @@ export class Summary {
     this.#images += images;
   }
 
-  /** In words, for a call that took so many seconds on so many threads. */
+  /** Formats the totals as one line, given the elapsed seconds and the number of threads. */
   text(seconds: number, threads: number): string {
     const tooFew = this.#count('too-few-nodes');
     const beyond = this.#count('beyond-clock-bound');
@@ -50,11 +50,11 @@ export class Summary {
         : `, ${beyond} with clocks beyond the bound, ${this.#stale} of them with stale reads`) +
       (liars === 0
         ? ''
-        : `, ${liars} with too many liars, ${this.#misled} of them with a rule that fell${this.#fallenText()}`) +
-      `; ${this.#steps} steps, ${perSecond} a second${threads === 1 ? '' : ` on each of ${threads} threads`}, ` +
+        : `, ${liars} with too many Byzantine nodes, ${this.#misled} of them with a violation${this.#fallenText()}`) +
+      `; ${this.#steps} steps, ${perSecond} per second${threads === 1 ? '' : ` on each of ${threads} threads`}, ` +
       `${this.#acknowledged} writes acknowledged, ` +
       (this.#changes === 0 ? '' : `${this.#changes} changes of voters or leader, `) +
-      (this.#images === 0 ? '' : `${this.#images} hosts went on from images, `) +
+      (this.#images === 0 ? '' : `${this.#images} runtimes restored from checkpoints, `) +
       `${(this.#virtualMs / 1000).toFixed(0)} s of virtual time in ${seconds.toFixed(1)} s`
     );
   }

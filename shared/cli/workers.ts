@@ -2,12 +2,12 @@ import { Worker } from 'node:worker_threads';
 import { runSeed, type SeedOptions, type SeedReport, type SeedTask } from '../src/sim/index.js';
 import type { SeedRunner } from './seed-pool.js';
 
-/** A runner on the thread that asks. */
+/** Returns a seed runner that runs on the calling thread. */
 export function runHere(options: (seed: number) => SeedOptions): SeedRunner<SeedReport> {
   return async (seed) => runSeed(options(seed));
 }
 
-/** Several threads, each a runner of its own, until `close`. */
+/** A pool of worker threads, each of which provides one seed runner until `close` is called. */
 export class Workers {
   readonly runners: readonly SeedRunner<SeedReport>[];
   readonly #workers: readonly Worker[];

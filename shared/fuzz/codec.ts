@@ -28,7 +28,10 @@ const valid: readonly Uint8Array[] = [
   encodeFrame({ kind: 'snapshotAck', ...transfer, received: 3, ok: true }),
 ];
 
-/** Bytes at the codec and at the frames: what is read must be the same once written and read again. */
+/**
+ * Fuzzes the codec and the frame decoder. Any frame that decodes must survive another round of encoding and
+ * decoding unchanged.
+ */
 export function fuzzCodec(seed: number, count: number): Outcome {
   const random = seedRandom(seed, 'fuzz codec');
   const faults = new Faults();
@@ -42,14 +45,14 @@ export function fuzzCodec(seed: number, count: number): Outcome {
       accepted += 1;
       const again = encodeFrame(frame);
       if (!Buffer.from(encodeFrame(decodeFrame(again))).equals(again))
-        faults.add(`input ${input} reads otherwise`);
+        faults.add(`input ${input} changes in a round trip`);
       encodeValue(decodeValue(encodeValue(frame)));
     } catch (error) {
       if (!isRefusal(error)) faults.add(`input ${input}: ${error}`);
     }
   }
   if (({} as { polluted?: unknown }).polluted !== undefined)
-    faults.add('the prototype of all objects was changed');
+    faults.add('Object.prototype was polluted');
   const heapGrownBytes = heap.measure(faults);
   return {
     target: 'codec',

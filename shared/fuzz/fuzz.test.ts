@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { fuzzTarget, targets } from './index.js';
 
-/** A million in the full run, with those of the client and the signaling server above that. */
+/**
+ * The full suite runs about a million inputs, in addition to those for the client and the signaling server.
+ */
 const full = process.env['QUORATE_FULL'] === '1';
 const seed = 20_251_125;
 
@@ -10,18 +12,19 @@ function countFor(target: string): number {
   return full ? 100_000 : 500;
 }
 
-// Virtual minutes of three hosts pass around even the shortest flood. Under lies that a protocol does not bear little is promised.
+// Even the shortest flood simulates minutes on three runtimes. The short suite skips forged messages for
+// protocols that promise little under them.
 describe.each(targets.filter((target) => full || !target.endsWith('-lies')))(
-  'hostile bytes at %s',
+  'fuzzing %s',
   { timeout: full ? 900_000 : 120_000 },
   (target) => {
-    test('nothing is thrown past the boundary, no host and no heap grows beyond its bound, the sender is reported', () => {
+    test('lets no error escape, keeps memory bounded and reports the sender of invalid input', () => {
       const count = countFor(target);
       const { faults, inputs, accepted, refused, ends } = fuzzTarget(target, seed, count);
       expect(faults).toEqual([]);
       expect(inputs).toBe(count);
       expect(accepted + refused).toBe(count);
-      // A flood of which nothing is refused, or nothing gets through, would test nothing.
+      // A flood would test little if nothing were rejected or nothing were accepted.
       expect(refused).toBeGreaterThan(count / 10);
       expect(accepted).toBeGreaterThan(count / 50);
       if (!target.endsWith('-lies')) expect(ends).toBe(0);
@@ -29,7 +32,7 @@ describe.each(targets.filter((target) => full || !target.endsWith('-lies')))(
   },
 );
 
-test('equal seeds give equal inputs, and others give others', () => {
+test('the same seed gives the same inputs, and different seeds give different ones', () => {
   const { refused } = fuzzTarget('codec', 1, 1_000);
   expect(fuzzTarget('codec', 1, 1_000).refused).toBe(refused);
   const others = [2, 3, 4].map((other) => fuzzTarget('codec', other, 1_000).refused);

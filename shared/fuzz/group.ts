@@ -20,16 +20,22 @@ import { HeapGrowth } from './heap.js';
 import { heldBy } from './held.js';
 import { Faults, type Outcome } from './outcome.js';
 
-/** Frames at a time, and the virtual ms that pass after them. */
+/** Number of frames per batch. `batchMs` of virtual time pass after each batch. */
 const batchFrames = 50;
 const batchMs = 20;
-/** Batches between two commands of the honest. */
+/** Number of batches between two commands from the correct nodes. */
 const commandEvery = 4;
-/** The newest valid frames, which are changed. */
+/** Maximum number of recent valid frames kept as input for mutation. */
 const corpusMax = 400;
-/** What a part of a host holds, in values, whatever came: a Process's state, an inbox, the statements that it remembers. */
+/**
+ * Maximum number of values that one runtime component, such as a process state, an inbox or a statement
+ * cache, may retain under any input.
+ */
 const heldMax = 60_000;
-/** Less than a live node keeps, so that all is full early: what grows after that has no bound. */
+/**
+ * Smaller limits than a live node's, so that all bounded structures fill early. Any growth after that is
+ * unbounded.
+ */
 const smallOptions: { readonly [protocol: string]: object } = {
   raft: { snapshotEveryEntries: 32, snapshotTrailingEntries: 16 },
   'multi-paxos': { snapshotEverySlots: 32, snapshotTrailingSlots: 16 },
@@ -39,18 +45,24 @@ const smallOptions: { readonly [protocol: string]: object } = {
   gossip: { storedMessagesMax: 256 },
 };
 const recordInputs = { eventsMax: 512, bytesMax: 512 * 1024 };
-/** Within so much virtual time after the flood the honest answer. */
+/** Virtual time within which the correct nodes must respond after the flood. */
 const answerWithinMs = 60_000;
 const hostileId: NodeId = 'n4';
 
 /**
- * How the fourth voter floods. `bytes`: with what is no message, and with copies of what it has said; all that a protocol has to
- * bear that assumes honest nodes. `lies`: with well-formed lies too, under which such a protocol promises nothing: its nodes may
- * end, by a rule of their own that says why, and begin anew. `lies-borne`: with lies, and all must hold.
+ * What the hostile voter sends.
+ * - `bytes`: malformed frames and replays of its own messages, which every protocol must tolerate.
+ * - `lies`: also well-formed forged messages, to a protocol that does not tolerate them. Its nodes may halt
+ *   on an assertion and restart.
+ * - `lies-borne`: also forged messages, to a protocol that tolerates Byzantine nodes, so all checks must
+ *   pass.
  */
 export type Flood = 'bytes' | 'lies' | 'lies-borne';
 
-/** Four voters of a protocol, of whom `n4` was honest for long enough to learn how it speaks, and then floods the others. */
+/**
+ * A cluster of four voters in which `n4` first behaves correctly, to collect valid frames, and then floods
+ * the others.
+ */
 export class FloodedGroup {
   readonly #lab: Lab;
   readonly #protocol: AnyProtocol;
@@ -58,7 +70,7 @@ export class FloodedGroup {
   readonly #signing: Signing;
   readonly #flood: Flood;
   readonly #corpus: Uint8Array[] = [];
-  /** What the hostile one has said when it was honest, and to whom. */
+  /** The frames that the hostile node sent while it was correct, with their recipients. */
   readonly #said: { readonly to: NodeId; readonly frame: Uint8Array }[] = [];
   readonly #faults = new Faults();
   readonly #heap = new HeapGrowth();
@@ -71,7 +83,7 @@ export class FloodedGroup {
   constructor(protocolName: string, kind: Flood, seed: number) {
     this.#flood = kind;
     const protocol = findProtocol(protocolName);
-    if (protocol === null) throw new RangeError(`there is no protocol ${protocolName}`);
+    if (protocol === null) throw new RangeError(`Unknown protocol ${protocolName}.`);
     this.#protocol = protocol;
     this.#random = seedRandom(seed, `fuzz ${protocolName}`);
     this.#signing = new Signing({
@@ -80,7 +92,7 @@ export class FloodedGroup {
       room: '',
       run: labRun,
       protocol,
-      // It only signs.
+      // This instance only signs and never verifies.
       partsMax: 0,
     });
     this.#lab = new Lab({
@@ -101,7 +113,7 @@ export class FloodedGroup {
     });
   }
 
-  /** Floods the honest with so many frames; then they must still answer, and agree. */
+  /** Sends `count` hostile frames to the correct nodes, then checks that they still respond and agree. */
   flood(count: number): Outcome {
     this.#begin();
     const half = Math.floor(count / 2);
@@ -169,10 +181,10 @@ export class FloodedGroup {
   #ended(why: string, cause: Error): void {
     this.#ends += 1;
     const isRule = cause.name === 'AssertionFailed';
-    if (this.#flood !== 'lies' || !isRule) this.#faults.add(`a node ended: ${why}: ${cause.stack}`);
+    if (this.#flood !== 'lies' || !isRule) this.#faults.add(`a node halted: ${why}: ${cause.stack}`);
   }
 
-  /** A host that ended has closed itself. */
+  /** Restarts the nodes whose runtime has halted and closed itself. */
   #restartEnded(): void {
     for (const node of this.#honest) {
       if (node.host.run(labRun) !== undefined) continue;
@@ -183,8 +195,8 @@ export class FloodedGroup {
 
   #violation(from: NodeId, error: Error): void {
     if (from === hostileId) this.#refused += 1;
-    if (from !== hostileId) this.#faults.add(`${from} is reported, which is honest: ${error.message}`);
-    if (!isRefusal(error)) this.#faults.add(`own code threw at a frame: ${error.stack}`);
+    if (from !== hostileId) this.#faults.add(`the correct node ${from} was reported: ${error.message}`);
+    if (!isRefusal(error)) this.#faults.add(`unexpected error while handling a frame: ${error.stack}`);
   }
 
   #attack(): void {
@@ -197,7 +209,10 @@ export class FloodedGroup {
     if (node !== undefined) this.#give(node, frame);
   }
 
-  /** What nobody can read is reported at once, in the name of its sender, and what is a message is not. */
+  /**
+   * Delivers a frame from the hostile node, and checks that it is reported as a violation exactly if it is
+   * unreadable.
+   */
   #give(node: LabNode, frame: Uint8Array): void {
     const run = node.host.run(labRun);
     const isRunning = run !== undefined && [...run.instances().values()].every(({ running }) => running);
@@ -212,7 +227,7 @@ export class FloodedGroup {
       );
   }
 
-  /** `other`: frames that are for no Process, or for none that runs. */
+  /** Classifies a frame. `other` means that it is not addressed to a running process. */
   #read(bytes: Uint8Array): 'message' | 'unreadable' | 'other' {
     try {
       const frame = decodeFrame(bytes);
@@ -222,12 +237,15 @@ export class FloodedGroup {
         ? 'unreadable'
         : 'other';
     } catch (error) {
-      if (!isRefusal(error)) this.#faults.add(`own code threw at a frame: ${error}`);
+      if (!isRefusal(error)) this.#faults.add(`unexpected error while decoding a frame: ${error}`);
       return 'unreadable';
     }
   }
 
-  /** Half are hostile bytes; the others are statements of a voter, false ones or old ones, well signed with its own key. */
+  /**
+   * Returns a hostile frame. Half are malformed bytes. The rest are forged or replayed messages, validly
+   * signed with the hostile node's key.
+   */
   #hostileFrame(): Uint8Array {
     const random = this.#random;
     if (nextFloat(random) < 0.5) return fuzzBytes(random, this.#corpus, 1);
@@ -235,7 +253,8 @@ export class FloodedGroup {
     const other = decodeFrame(pick(random, this.#corpus));
     if (frame.kind !== 'message' || other.kind !== 'message') return encodeFrame(frame);
     let { body } = frame;
-    // Where a lie has raised Raft's term to the last exact number, what the honest say is no message any more.
+    // If a forged message has raised Raft's term to the largest safe integer, even correct nodes' messages no
+    // longer parse.
     if (!this.#isMessage(body, frame.to)) return encodeFrame(frame);
     for (let attempt = 0; attempt < 5; attempt++) {
       const changed = mutateValue(random, frame.body, other.body);
@@ -251,18 +270,21 @@ export class FloodedGroup {
       this.#protocol.parseMessage(body, to);
       return true;
     } catch (error) {
-      if (!isRefusal(error)) this.#faults.add(`own code threw at a message: ${error}`);
+      if (!isRefusal(error)) this.#faults.add(`unexpected error while parsing a message: ${error}`);
       return false;
     }
   }
 
-  /** Its own statements once more signed, as they read now; those of others it can only repeat. */
+  /**
+   * Signs the hostile node's own statements again after mutation. Other nodes' signatures can only be
+   * replayed.
+   */
   #signed(body: unknown, to: string): unknown {
     const message = structuredClone(this.#protocol.parseMessage(body, to));
     for (const part of this.#protocol.signed?.partsOf(message) ?? [])
       if (part.signer === hostileId) Object.assign(part, { signature: null });
     let signed: unknown = message;
-    // The oracle answers at once.
+    // The signature oracle calls back synchronously.
     this.#signing.sign(message, (done) => {
       signed = done;
     });
@@ -278,12 +300,12 @@ export class FloodedGroup {
     pick(this.#random, this.#honest).request('propose', this.#payload());
   }
 
-  /** What a node tells of itself must be no violation where others read it. */
+  /** Checks that every trace event of a node can be parsed by other nodes. */
   #told(events: readonly TraceEvent[]): void {
     for (const event of events) {
       const read = readEvent(decodeValue(encodeValue(event)));
       if (read.kind !== 'event')
-        this.#faults.add(`${event.node} tells what nobody reads: ${JSON.stringify(event)}`);
+        this.#faults.add(`${event.node} emitted an unreadable trace event: ${JSON.stringify(event)}`);
     }
   }
 
@@ -291,7 +313,7 @@ export class FloodedGroup {
     for (const { host, disk } of this.#honest) {
       for (const [part, size] of heldBy(host, [disk])) {
         this.#heldMax = Math.max(this.#heldMax, size);
-        if (size > heldMax) this.#faults.add(`the ${part} of a host holds ${size} values`);
+        if (size > heldMax) this.#faults.add(`a runtime's ${part} retains ${size} values`);
       }
     }
   }
@@ -304,10 +326,10 @@ export class FloodedGroup {
     for (let ms = 0; ms < answerWithinMs && answers.length === 0; ms += 100) this.#lab.run(100);
     this.#lab.run(5_000);
     if (answers[0]?.ok !== true)
-      this.#faults.add(`a command was not answered after it: ${JSON.stringify(answers)}`);
+      this.#faults.add(`a command got no response after the flood: ${JSON.stringify(answers)}`);
     if (this.#protocol.kind === 'broadcast') {
       if (this.#indicated - before < this.#honest.length)
-        this.#faults.add('a broadcast did not reach all after it');
+        this.#faults.add('a broadcast did not reach all nodes after the flood');
       return;
     }
     const digests = new Set(

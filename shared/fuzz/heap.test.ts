@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { growthMaxBytes, HeapGrowth } from './heap.js';
 import { Faults } from './outcome.js';
 
-test('what is kept since halfway is a fault where it is much, and garbage is none', () => {
+test('reports large retained growth since the midpoint, and ignores garbage', () => {
   const heap = new HeapGrowth();
   const faults = new Faults();
   heap.isHalfway();

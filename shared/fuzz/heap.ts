@@ -5,30 +5,30 @@ import type { Faults } from './outcome.js';
 setFlagsFromString('--expose-gc');
 const collectGarbage: unknown = runInNewContext('gc');
 
-/** What this thread's objects and buffers take once all garbage is gone, in bytes. */
+/** Returns the bytes used by this thread's objects and buffers after a garbage collection. */
 function bytesInUse(): number {
-  if (typeof collectGarbage !== 'function') throw new Error('this engine does not let garbage be collected');
+  if (typeof collectGarbage !== 'function') throw new Error('This JavaScript engine does not expose gc().');
   collectGarbage();
   const { heapUsed, arrayBuffers } = process.memoryUsage();
   return heapUsed + arrayBuffers;
 }
 
 /**
- * What may still fill in the second half of a run: the caches of checked signatures, 4 MB at each of three hosts, compiled code, and the room that the encoder
- * keeps for the largest message.
+ * Heap growth allowed in the second half of a run. It covers the signature caches (4 MB in each of three
+ * runtimes), compiled code and the encoder's buffer for the largest message.
  */
 export const growthMaxBytes = 20 * 1024 * 1024;
 
-/** Holds what is in use at the end of a run against what was in its middle. */
+/** Compares the heap usage at the end of a run with that at its midpoint. */
 export class HeapGrowth {
   #middleBytes = 0;
 
-  /** To be called once, when half of the run is over. */
+  /** Records the heap usage. Call it once, at the midpoint of the run. */
   isHalfway(): void {
     this.#middleBytes = bytesInUse();
   }
 
-  /** At the end: by how many bytes it has grown since. */
+  /** Returns the heap growth since the midpoint in bytes, and records a failure if it exceeds the limit. */
   measure(faults: Faults): number {
     const grownBytes = bytesInUse() - this.#middleBytes;
     if (grownBytes > growthMaxBytes) faults.add(`the heap grew by ${grownBytes} bytes in the second half`);

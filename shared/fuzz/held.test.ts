@@ -28,7 +28,7 @@ class Heap {
   }
 }
 
-test('what a class keeps in private fields is counted, under its name', () => {
+test('counts values in private fields under the name of their class', () => {
   const queue = new Queue();
   const before = heldBy(new Heap(queue), []);
   queue.add('one').add('x'.repeat(640));
@@ -37,11 +37,11 @@ test('what a class keeps in private fields is counted, under its name', () => {
   );
 });
 
-test('each object is counted once, and what is left out is not', () => {
+test('counts each object once and skips excluded objects', () => {
   const [outer, inner] = [new Queue(), new Queue().add('one')];
   outer.hold('a', inner);
   const once = heldBy(outer, []).get('Queue') ?? 0;
-  // The name alone, and the link to it.
+  // Only the new map key is added to the count.
   expect(heldBy(outer.hold('b', inner), []).get('Queue')).toBe(once + 1);
   expect(heldBy(outer, [inner]).get('Queue')).toBeLessThan(once);
 });

@@ -1,13 +1,13 @@
 import { Session } from 'node:inspector';
 import * as v from 'valibot';
 
-/** How many values an object leads to, by the class of the object that keeps them. */
+/** The number of values reachable from an object, grouped by the class that retains them. */
 export type Held = ReadonlyMap<string, number>;
 
 /**
- * Counts the values that `root` leads to at any depth, each once; a string and binary data once more per 64 units. Private fields are
- * counted too, so that no class needs to say what it keeps, and none can forget to. Not seen is what only a function knows of; `except`
- * and what it leads to are left out.
+ * Counts the values reachable from `root`, each once. Strings and binary data count once more per 64 units.
+ * Private fields are included, so classes do not have to report their own size. Values captured only by
+ * closures, and those reachable only through `except`, are not counted.
  */
 export function heldBy(root: object, except: readonly object[]): Held {
   const fields = new PrivateFields();
@@ -52,10 +52,13 @@ const PropertiesSchema = v.object({
     [],
   ),
 });
-/** Where an object goes to the debugger, and its fields come back. */
+/** Name of the global through which an object is passed to the inspector and its fields are returned. */
 const place = 'quorateUnderInspection';
 
-/** The language shows private fields to their class alone, but a debugger sees them: this is the one of our own thread. */
+/**
+ * Reads private fields through an inspector session on the current thread, because the language hides them
+ * from other classes.
+ */
 class PrivateFields {
   readonly #session = new Session();
 
@@ -85,7 +88,7 @@ class PrivateFields {
     this.#session.disconnect();
   }
 
-  /** On one's own thread the answer is there before `post` returns. */
+  /** Sends an inspector command. On the same thread, the response arrives before `post` returns. */
   #ask<Schema extends v.GenericSchema>(
     schema: Schema,
     method: string,

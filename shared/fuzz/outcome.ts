@@ -1,21 +1,24 @@
-/** What came of the inputs of one target. */
+/** The result of fuzzing one target. */
 export type Outcome = {
   readonly target: string;
   readonly inputs: number;
   readonly accepted: number;
-  /** Reported as their sender's fault. */
+  /** Number of inputs that were rejected and attributed to their sender. */
   readonly refused: number;
-  /** What broke, each with the input or the node; empty when all held. */
+  /** Descriptions of the failures, each naming the input or node. Empty if all checks passed. */
   readonly faults: readonly string[];
-  /** The most values that any part of a host held; 0 where there is none. */
+  /** The largest number of values that any runtime component retained, or 0 if the target has no runtime. */
   readonly heldMax: number;
-  /** What the heap gained in the second half of the run, without garbage. */
+  /** Heap growth in the second half of the run, after garbage collection. */
   readonly heapGrownBytes: number;
-  /** Nodes that ended by a rule of their own, which a protocol that bears no lies may do at one. */
+  /**
+   * Number of times that a node halted on an assertion. A protocol without Byzantine fault tolerance may do
+   * so on a forged message.
+   */
   readonly ends: number;
 };
 
-/** Collects the first faults of a run: a thousand of one kind say no more. */
+/** Collects the first ten failures of a fuzzing run. Further ones are usually repeats. */
 export class Faults {
   readonly found: string[] = [];
 

@@ -16,13 +16,19 @@ function targetsOf(protocol: string): readonly Target[] {
 
 const floods = new Map(runnableProtocols().flatMap(targetsOf));
 
-/** The codec with its frames, and groups of four voters whose fourth floods the others. */
+/**
+ * Names of all fuzz targets: the codec, and for each protocol a cluster in which one of four voters floods
+ * the others.
+ */
 export const targets: readonly string[] = ['codec', ...floods.keys()];
 
-/** Gives a target so many hostile inputs; equal seeds, equal inputs. Throws `RangeError` where there is no such target. */
+/**
+ * Feeds `count` hostile inputs to a target. The same seed gives the same inputs. Throws `RangeError` for an
+ * unknown target.
+ */
 export function fuzzTarget(target: string, seed: number, count: number): Outcome {
   if (target === 'codec') return fuzzCodec(seed, count);
   const flood = floods.get(target);
-  if (flood === undefined) throw new RangeError(`there is no target ${target}`);
+  if (flood === undefined) throw new RangeError(`Unknown fuzz target ${target}.`);
   return new FloodedGroup(flood[0], flood[1], seed).flood(count);
 }

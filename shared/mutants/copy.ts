@@ -4,19 +4,22 @@ import { pathToFileURL } from 'node:url';
 import { applyEdit } from './edits.js';
 import type { Edit } from './mutant.js';
 
-/** A copy of all compiled code with some edits made: its modules know nothing of the real ones, nor the real ones of them. */
+/** A copy of all compiled code with a mutant's edits applied. Its modules are isolated from the real ones. */
 export type EditedCopy = {
-  /** Where a module is imported from: `sim/index`. */
+  /** Returns the URL from which to import a module of the copy, such as `sim/index`. */
   readonly moduleUrl: (name: string) => string;
   readonly remove: () => void;
 };
 
-// From shared/dist/mutants, where this file is run.
+// Relative to shared/dist/mutants, where this file runs.
 const compiled = path.join(import.meta.dirname, '../src');
-/** Inside the repository, so that the copy finds the same packages. */
+/** The copies live inside the repository, so that they resolve the same packages. */
 const copies = path.join(import.meta.dirname, '../../../.cache/mutants');
 
-/** Throws `EditError` when an edit does not fit. */
+/**
+ * Copies the compiled code and applies the edits to it. Throws an `EditError` if an edit does not match
+ * exactly once.
+ */
 export function copyEdited(name: string, edits: readonly Edit[]): EditedCopy {
   mkdirSync(copies, { recursive: true });
   const folder = mkdtempSync(path.join(copies, `${name}-`));

@@ -1,12 +1,12 @@
 import type { MutantList } from './mutant.js';
 
-/** The failure detector's rules, each broken once. */
+/** The mutants of the failure detector, each of which breaks one of its rules. */
 export const detector: MutantList = {
   protocol: 'detector',
   mutants: [
     {
       name: 'forget-incarnation-on-restart',
-      breaks: 'A life begins with an incarnation above all of earlier lives.',
+      breaks: 'After a restart, a node uses an incarnation number above all its earlier ones.',
       edits: [
         {
           file: 'detector/incarnation',
@@ -20,7 +20,7 @@ export const detector: MutantList = {
     },
     {
       name: 'speak-before-durable',
-      breaks: 'A node says no incarnation before its disk has reserved it.',
+      breaks: 'A node uses an incarnation number only after reserving it on disk.',
       edits: [
         {
           file: 'detector/detector',
@@ -35,7 +35,7 @@ export const detector: MutantList = {
     },
     {
       name: 'older-suspicion-overrides',
-      breaks: 'A suspicion of an older incarnation never overrides (SWIM 4.2).',
+      breaks: 'A suspicion at an older incarnation number never overrides a newer status (SWIM 4.2).',
       edits: [
         {
           file: 'detector/members',
@@ -50,7 +50,7 @@ export const detector: MutantList = {
     },
     {
       name: 'confirmed-for-good',
-      breaks: 'Who was confirmed comes back with a higher incarnation.',
+      breaks: 'A node that is confirmed as failed can return with a higher incarnation number.',
       edits: [
         {
           file: 'detector/members',
@@ -64,7 +64,7 @@ export const detector: MutantList = {
     },
     {
       name: 'accused-does-not-refute',
-      breaks: 'An accused live node refutes with a higher incarnation (SWIM 4.2).',
+      breaks: 'A running node refutes a suspicion with a higher incarnation number (SWIM 4.2).',
       edits: [
         {
           file: 'detector/incarnation',
@@ -78,7 +78,7 @@ export const detector: MutantList = {
     },
     {
       name: 'raise-the-incarnation-of-others',
-      breaks: 'Only a node itself raises its incarnation (SWIM 4.2).',
+      breaks: 'Only a node itself raises its incarnation number (SWIM 4.2).',
       edits: [
         {
           file: 'detector/judging',
@@ -92,7 +92,7 @@ export const detector: MutantList = {
     },
     {
       name: 'suspect-without-helpers',
-      breaks: 'Helpers are asked, and have their time, before a node is suspected (SWIM 3.1).',
+      breaks: 'A node is probed indirectly before it is suspected (SWIM 3.1).',
       edits: [
         {
           file: 'detector/judging',
@@ -106,7 +106,7 @@ export const detector: MutantList = {
     },
     {
       name: 'believe-the-first-refusal',
-      breaks: 'Only when all helpers refuse need their time not be waited for.',
+      breaks: 'An indirect probe ends early only if all helpers report failure.',
       edits: [
         {
           file: 'detector/judging',
@@ -120,7 +120,7 @@ export const detector: MutantList = {
     },
     {
       name: 'count-slept-time',
-      breaks: 'What a node slept counts for no silence of others.',
+      breaks: 'Time for which a node was paused does not count as its peers’ silence.',
       edits: [{ file: 'detector/awake', find: 'if (now <= latest) return now;', replace: 'return now;' }],
       nodes: 3,
       seedsMax: 30,
@@ -128,7 +128,7 @@ export const detector: MutantList = {
     },
     {
       name: 'suspect-at-the-lower-threshold',
-      breaks: 'A node is suspected at the phi that is set for it (Hayashibara 4).',
+      breaks: 'A node is suspected only when phi reaches the suspect threshold (Hayashibara 4).',
       edits: [
         {
           file: 'detector/state',
@@ -142,7 +142,7 @@ export const detector: MutantList = {
     },
     {
       name: 'confirm-at-once',
-      breaks: 'A suspicion is confirmed when there was time to refute it (SWIM 4.2).',
+      breaks: 'A suspicion is confirmed only after the time allowed for refuting it (SWIM 4.2).',
       edits: [
         {
           file: 'detector/judging',
@@ -156,7 +156,7 @@ export const detector: MutantList = {
     },
     {
       name: 'believe-hearsay',
-      breaks: 'Nobody is suspected on the word of others before the node has looked for itself.',
+      breaks: 'Another node’s suspicion is indicated only if the suspect is also silent locally.',
       edits: [
         {
           file: 'detector/members',
@@ -170,7 +170,7 @@ export const detector: MutantList = {
     },
     {
       name: 'spread-for-ever',
-      breaks: 'An update is piggybacked on at most its share of messages (SWIM 4.1).',
+      breaks: 'An update is piggybacked on a limited number of messages (SWIM 4.1).',
       edits: [{ file: 'detector/step', find: 'member.toSend -= 1;', replace: '' }],
       nodes: 5,
       seedsMax: 20,
@@ -178,7 +178,7 @@ export const detector: MutantList = {
     },
     {
       name: 'accuse-behind-the-back',
-      breaks: 'Who is suspected is told so with every message, until it refutes.',
+      breaks: 'Every message to a suspected node carries the suspicion until the node refutes it.',
       edits: [
         { file: 'detector/step', find: 'accuses: accusation(state.members[to]),', replace: 'accuses: null,' },
       ],
@@ -188,7 +188,7 @@ export const detector: MutantList = {
     },
     {
       name: 'watch-everybody',
-      breaks: 'No more nodes are watched than may be.',
+      breaks: 'The number of watched nodes stays within its limit.',
       edits: [
         {
           file: 'detector/watching',
@@ -202,7 +202,7 @@ export const detector: MutantList = {
     },
     {
       name: 'keep-all-intervals',
-      breaks: 'The window keeps the newest intervals alone (Hayashibara 5.1).',
+      breaks: 'The sampling window keeps only the newest intervals (Hayashibara 5.1).',
       edits: [
         {
           file: 'detector/phi',
@@ -230,7 +230,7 @@ export const detector: MutantList = {
     },
     {
       name: 'suspect-the-confirmed-anew',
-      breaks: 'A confirmed suspicion stands until the node refutes it: another accuser says nothing new.',
+      breaks: 'A confirmed failure remains until the node refutes it. Another report does not reset it.',
       edits: [
         {
           file: 'detector/members',

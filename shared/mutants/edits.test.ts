@@ -3,20 +3,20 @@ import { applyEdit, EditError } from './edits.js';
 
 const source = 'if (a > b)\n    return (a);\nreturn b;\n';
 
-describe('an edit', () => {
-  test('replaces its text, wherever its lines are broken', () => {
+describe('applyEdit', () => {
+  test('replaces the search text regardless of line breaks', () => {
     const edit = { file: 'max', find: 'if (a > b) return (a);', replace: 'if (a < b) return (a);' };
     expect(applyEdit(source, edit)).toBe('if (a < b) return (a);\nreturn b;\n');
   });
 
-  test('puts in what it says to the letter', () => {
+  test('inserts the replacement literally, without expanding $ patterns', () => {
     expect(applyEdit('x', { file: 'x', find: 'x', replace: '$&$1' })).toBe('$&$1');
   });
 
   test.each([
     ['return c;', 'is not there'],
     ['return', 'is 2 times there'],
-  ])('refuses "%s", which %s', (find, message) => {
+  ])('rejects the search text "%s", which %s', (find, message) => {
     expect(() => applyEdit(source, { file: 'max', find, replace: '' })).toThrow(EditError);
     expect(() => applyEdit(source, { file: 'max', find, replace: '' })).toThrow(message);
   });

@@ -1,24 +1,32 @@
 import type { Edit } from './mutant.js';
 
-/** A text that is to be changed is not there, or there more than once: the source has moved on, and the edit must follow. */
+/**
+ * Thrown when an edit's search text occurs in the file either not at all or more than once. The source has
+ * changed, and the edit must be updated.
+ */
 export class EditError extends Error {
   override readonly name = 'EditError';
 }
 
-/** The text with one edit made. Throws `EditError` unless what is to be replaced stands there exactly once. */
+/**
+ * Returns the text with one edit applied. Throws an `EditError` unless the search text occurs exactly once.
+ */
 export function applyEdit(text: string, { file, find, replace }: Edit): string {
   const found = [...text.matchAll(patternOf(find))];
   const [match] = found;
   if (match === undefined || found.length > 1) {
     const count = found.length === 0 ? 'not' : `${found.length} times`;
     throw new EditError(
-      `${file}: "${find}" is ${count} there: the edit must name a text that stands there once`,
+      `${file}: "${find}" is ${count} there. Update the edit so that its text occurs exactly once.`,
     );
   }
   return text.slice(0, match.index) + replace + text.slice(match.index + match[0].length);
 }
 
-/** The compiler breaks lines elsewhere than the source does. */
+/**
+ * Builds a pattern that ignores differences in whitespace, because the compiler breaks lines differently from
+ * the source.
+ */
 function patternOf(find: string): RegExp {
   const words = find.split(/\s+/).map((word) => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
   return new RegExp(words.join('\\s+'), 'g');

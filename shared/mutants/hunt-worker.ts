@@ -1,4 +1,4 @@
-// One thread of its own for each mutant: is given it, and answers with what came of it.
+// Worker thread entry point: runs the mutant in `workerData` and posts the result.
 import { parentPort, workerData } from 'node:worker_threads';
 import { hunt } from './hunt.js';
 import type { HuntTask } from './hunts.js';

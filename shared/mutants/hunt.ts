@@ -3,15 +3,18 @@ import type { SeedOptions } from '../src/sim/index.js';
 import { copyEdited } from './copy.js';
 import type { Mutant } from './mutant.js';
 
-/** What came of the seeds of one mutant. */
+/** The result of running the simulator against one mutant. */
 export type Finding = {
   readonly name: string;
-  /** `wrong-rule`: the first rule to fall says something else than what is broken. */
+  /**
+   * Whether the mutant was detected. `wrong-invariant` means that the first violated invariant is not one
+   * that the mutant lists.
+   */
   readonly verdict: 'found' | 'wrong-rule' | 'not-found';
-  /** The rule that fell, where, and why; null for none. */
+  /** The name of the violated invariant, or null if there was no violation. `why` describes the violation. */
   readonly rule: string | null;
   readonly why: string;
-  /** The first violated seed, and so how many were needed; null for none. */
+  /** The first seed with a violation, which is also the number of seeds needed, or null if there was none. */
   readonly seed: number | null;
   readonly seconds: number;
 };
@@ -19,10 +22,13 @@ export type Finding = {
 type Liars = Exclude<SeedOptions['liars'], 'beyond' | undefined>;
 type Sim = typeof import('../src/sim/index.js');
 
-/** Steps of a seed before its faults end: as many as `npm run sim` takes. */
+/** Number of simulation steps before a seed's faults end. It matches the default of `npm run sim`. */
 export const stepsPerSeed = 4_000;
 
-/** Runs seeds of a mutant, from 1 on, until a rule falls or its bound is reached. Throws `EditError`. */
+/**
+ * Simulates a mutant with seeds from 1 upwards, until an invariant is violated or the mutant's seed limit is
+ * reached. Throws an `EditError` if an edit does not apply.
+ */
 export async function hunt(protocolName: string, mutant: Mutant): Promise<Finding> {
   const { name, edits, nodes, seedsMax, foundBy, lie } = mutant;
   const startedMs = performance.now();
@@ -30,7 +36,7 @@ export async function hunt(protocolName: string, mutant: Mutant): Promise<Findin
   try {
     const { runSeed, findSimulated, faultKinds }: Sim = await import(copy.moduleUrl('sim/index'));
     const protocol = findSimulated(protocolName);
-    if (protocol === null) throw new RangeError(`there is no protocol ${protocolName}`);
+    if (protocol === null) throw new RangeError(`unknown protocol ${protocolName}`);
     const faults = new Set(faultKinds);
     const seconds = (): number => (performance.now() - startedMs) / 1000;
     for (let seed = 1; seed <= seedsMax; seed++) {
@@ -46,7 +52,7 @@ export async function hunt(protocolName: string, mutant: Mutant): Promise<Findin
   }
 }
 
-/** Another node in each seed. */
+/** Makes one node Byzantine, rotating through the nodes by seed. */
 function liarOf(lie: Strategy, nodes: number, seed: number): Liars {
   const node = `node${(seed % nodes) + 1}`;
   return new Map([[node, { strategies: [lie], plan: seed, club: [node] }]]);

@@ -2,16 +2,16 @@ import { Worker } from 'node:worker_threads';
 import type { Finding } from './hunt.js';
 import type { Mutant } from './mutant.js';
 
-/** What a thread needs to know; can be sent to it. */
+/** The input of a mutant's worker thread, as serializable data. */
 export type HuntTask = { readonly protocol: string; readonly mutant: Mutant };
 
-/** Hunts one mutant on a thread of its own, which ends with it: nothing of one mutant is left for the next. */
+/** Runs one mutant on its own worker thread, so that no state carries over to the next mutant. */
 export function huntOnThread(task: HuntTask): Promise<Finding> {
   const worker = new Worker(new URL('./hunt-worker.js', import.meta.url), { workerData: task });
   return new Promise((resolve, reject) => {
     worker.once('message', resolve);
     worker.once('error', reject);
-    // Harmless after a message: then the promise is settled.
-    worker.once('exit', (code) => reject(new Error(`the thread of ${task.mutant.name} ended with ${code}`)));
+    // This has no effect after a message, because the promise is already settled.
+    worker.once('exit', (code) => reject(new Error(`the worker for ${task.mutant.name} exited with code ${code}`)));
   });
 }

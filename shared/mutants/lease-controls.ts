@@ -13,7 +13,7 @@ export const leaseControls: readonly Mutant[] = [
   },
   {
     name: 'restart-forgets-leader-speed',
-    breaks: "A restarted granter waits out a lease at the leader's speed.",
+    breaks: 'A restarted follower waits for any lease that it granted to expire at the leader’s speed.',
     edits: [{ file, find: 'if (stored !== undefined)', replace: 'if (false)' }],
     ...search,
   },

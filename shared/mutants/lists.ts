@@ -7,7 +7,7 @@ import { pbft } from './pbft/index.js';
 import { raft } from './raft/index.js';
 import { zab } from './zab.js';
 
-/** Adding a protocol's mutants is adding their folder and its line here. */
+/** The mutant lists of all protocols. Register a new protocol's mutants here. */
 const lists: readonly MutantList[] = [
   raft,
   zab,
@@ -20,7 +20,7 @@ const lists: readonly MutantList[] = [
   detector,
 ];
 
-/** The mutants of a protocol, or null where there are none. */
+/** Returns the mutants of a protocol, or null if it has none. */
 export function findMutants(protocol: string): MutantList | null {
   return lists.find((list) => list.protocol === protocol) ?? null;
 }

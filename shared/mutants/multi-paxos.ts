@@ -9,11 +9,11 @@ const proposer = 'consensus/multi-paxos/proposer';
 const recovery = 'consensus/multi-paxos/recovery';
 const server = 'consensus/multi-paxos/multi-paxos';
 
-/** Phase 1: what a new leader learns of every open slot. */
+/** Mutants of phase 1, in which a new leader learns the state of every open slot. */
 const preparing: readonly Mutant[] = [
   {
     name: 'leave-out-chosen-slots',
-    breaks: 'A leader that lacks something chosen learns it, and proposes nothing there.',
+    breaks: 'A leader that is missing chosen values fetches them and does not propose in their slots.',
     edits: [
       {
         file: proposer,
@@ -27,7 +27,7 @@ const preparing: readonly Mutant[] = [
   },
   {
     name: 'no-op-over-what-was-accepted',
-    breaks: 'A no-op fills a slot of which no promise tells anything, and no other.',
+    breaks: 'A no-op fills a slot only if no promise reports an accepted value for it.',
     edits: [{ file: proposer, find: 'return bound.get(slot)?.value ?? null;', replace: 'return null;' }],
     nodes: 3,
     seedsMax: 2000,
@@ -35,7 +35,7 @@ const preparing: readonly Mutant[] = [
   },
   {
     name: 'bound-by-the-lowest-ballot',
-    breaks: 'Of several accepted values the one of the highest ballot is proposed again.',
+    breaks: 'The leader re-proposes the accepted value with the highest ballot.',
     edits: [
       {
         file: proposer,
@@ -49,7 +49,7 @@ const preparing: readonly Mutant[] = [
   },
   {
     name: 'lead-by-half',
-    breaks: 'Phase 2 takes the promises of a majority.',
+    breaks: 'Phase 2 requires promises from a majority.',
     edits: [
       {
         file: proposer,
@@ -63,7 +63,7 @@ const preparing: readonly Mutant[] = [
   },
   {
     name: 'count-half-a-promise',
-    breaks: 'A promise counts once it has told all that was accepted.',
+    breaks: 'A promise counts only once all its accepted values have been received.',
     edits: [{ file: proposer, find: 'filter(([, { isWhole }]) => isWhole)', replace: 'filter(() => true)' }],
     nodes: 3,
     seedsMax: 2000,
@@ -71,7 +71,7 @@ const preparing: readonly Mutant[] = [
   },
   {
     name: 'promise-leaves-out-a-slot',
-    breaks: 'A promise tells of every slot in which something was accepted.',
+    breaks: 'A promise reports every slot that has an accepted value.',
     edits: [
       { file: acceptor, find: 'if (slot <= after) continue;', replace: 'if (slot <= after + 1) continue;' },
     ],
@@ -81,7 +81,7 @@ const preparing: readonly Mutant[] = [
   },
   {
     name: 'promise-forgotten-at-once',
-    breaks: 'Who has promised a ballot accepts nothing below it.',
+    breaks: 'An acceptor that has promised a ballot accepts no lower ballot.',
     edits: [
       {
         file: acceptor,
@@ -95,7 +95,7 @@ const preparing: readonly Mutant[] = [
   },
   {
     name: 'ballot-not-on-disk',
-    breaks: 'A ballot that has been begun is on disk before anybody hears of it.',
+    breaks: 'A proposer persists a new ballot before sending it.',
     edits: [
       {
         file: proposer,
@@ -109,11 +109,11 @@ const preparing: readonly Mutant[] = [
   },
 ];
 
-/** Phase 2: what is accepted, counted and learnt. */
+/** Mutants of phase 2, in which values are accepted, counted and learnt. */
 const accepting: readonly Mutant[] = [
   {
     name: 'accept-below-the-promise',
-    breaks: 'An acceptor takes nothing of a ballot below the one that it has promised.',
+    breaks: 'An acceptor rejects proposals with a ballot below its promise.',
     edits: [{ file: acceptor, find: 'if (ballot < state.promised) {', replace: 'if (false) {' }],
     nodes: 3,
     seedsMax: 2000,
@@ -121,7 +121,7 @@ const accepting: readonly Mutant[] = [
   },
   {
     name: 'accepted-before-it-is-written',
-    breaks: 'A value is on disk before its acceptor says that it has accepted it.',
+    breaks: 'An acceptor persists a value before it acknowledges it.',
     edits: [
       {
         file: acceptor,
@@ -135,7 +135,7 @@ const accepting: readonly Mutant[] = [
   },
   {
     name: 'keep-the-first-value',
-    breaks: 'What a higher ballot proposes takes the place of what was accepted before.',
+    breaks: 'A proposal with a higher ballot replaces the previously accepted value.',
     edits: [
       {
         file: acceptor,
@@ -149,7 +149,7 @@ const accepting: readonly Mutant[] = [
   },
   {
     name: 'accept-beyond-the-window',
-    breaks: 'A slot takes the place of another on disk only once the log holds that one.',
+    breaks: 'A slot’s place on disk is reused only after its value is in the log.',
     edits: [
       {
         file: acceptor,
@@ -159,7 +159,8 @@ const accepting: readonly Mutant[] = [
     ],
     nodes: 3,
     seedsMax: 2000,
-    // Of what was overwritten nobody may have a copy after a restart: then nothing behind it is applied.
+    // After a restart, no node may have a copy of the overwritten value, and later slots are then never
+    // applied.
     foundBy: ['promise-needs-disk', 'one-value-chosen', 'agreement', 'fresh-reads', 'progress'],
   },
   {
@@ -178,7 +179,7 @@ const accepting: readonly Mutant[] = [
   },
   {
     name: 'count-an-acceptor-twice',
-    breaks: 'Each acceptor counts once, however often it says the same.',
+    breaks: 'Each acceptor counts once, however often it repeats its acknowledgement.',
     edits: [{ file: leader, find: 'open.votes.includes(from)', replace: 'false' }],
     nodes: 5,
     seedsMax: 2000,
@@ -186,7 +187,7 @@ const accepting: readonly Mutant[] = [
   },
   {
     name: 'count-what-an-earlier-ballot-heard',
-    breaks: 'What was accepted at another ballot of the same leader says nothing about this one.',
+    breaks: 'An acknowledgement for another ballot of the same leader does not count for the current ballot.',
     edits: [
       {
         file: leader,
@@ -200,7 +201,7 @@ const accepting: readonly Mutant[] = [
   },
   {
     name: 'learn-from-another-ballot',
-    breaks: 'What a follower holds is chosen if it has it from the ballot whose leader says so.',
+    breaks: 'A follower learns its accepted value as chosen only if the value is from the announcing leader’s ballot.',
     edits: [
       {
         file: learner,
@@ -214,7 +215,7 @@ const accepting: readonly Mutant[] = [
   },
   {
     name: 'learn-over-a-gap',
-    breaks: 'Slots are applied in their order, and none is left out.',
+    breaks: 'Slots are applied in order, without gaps.',
     edits: [
       {
         file: learner,
@@ -228,11 +229,11 @@ const accepting: readonly Mutant[] = [
   },
 ];
 
-/** What survives a crash. */
+/** Mutants of crash recovery. */
 const restarts: readonly Mutant[] = [
   {
     name: 'restart-without-the-promise',
-    breaks: 'A promise outlasts a crash.',
+    breaks: 'A promise survives a crash.',
     edits: [
       {
         file: recovery,
@@ -246,7 +247,7 @@ const restarts: readonly Mutant[] = [
   },
   {
     name: 'restart-without-what-was-accepted',
-    breaks: 'What was accepted outlasts a crash.',
+    breaks: 'An accepted value survives a crash.',
     edits: [
       {
         file: recovery,
@@ -260,12 +261,12 @@ const restarts: readonly Mutant[] = [
   },
 ];
 
-/** Reads and leases. */
+/** Mutants of reads and leases. */
 const reads: readonly Mutant[] = [
   {
     name: 'read-from-limbo',
     breaks:
-      'No read is answered while a slot is open in which phase 1 has found something: it may be chosen.',
+      'No read is answered while a slot with a value found in phase 1 is still open, because that value may be chosen.',
     edits: [{ file: leader, find: 'return lastIndex(state.log) >= limboIndex;', replace: 'return true;' }],
     nodes: 3,
     seedsMax: 3000,
@@ -273,7 +274,7 @@ const reads: readonly Mutant[] = [
   },
   {
     name: 'read-without-a-round',
-    breaks: 'Without a lease a read waits until a majority has answered a round that began after it came.',
+    breaks: 'Without a lease, a read waits until a majority has answered a heartbeat round that started after the read arrived.',
     edits: [{ file: leader, find: '|| confirmed < role.readRound) return;', replace: ') return;' }],
     nodes: 5,
     seedsMax: 2000,
@@ -281,7 +282,7 @@ const reads: readonly Mutant[] = [
   },
   {
     name: 'restarted-granter-forgets',
-    breaks: 'Who has restarted waits a whole lease before it helps anybody to lead.',
+    breaks: 'A restarted node waits for a full lease period before it supports any leader.',
     edits: [{ file: server, find: 'waitOutLease(state, event.now, null);', replace: '' }],
     nodes: 3,
     seedsMax: 3000,
@@ -289,7 +290,7 @@ const reads: readonly Mutant[] = [
   },
   {
     name: 'grant-two-leases',
-    breaks: 'Who has granted a lease helps nobody else to lead until it has run out.',
+    breaks: 'A node that has granted a lease supports no other leader until the lease expires.',
     edits: [{ file: lease, find: 'isGuardedFrom(candidate, guard, now)', replace: 'false' }],
     nodes: 3,
     seedsMax: 2000,
@@ -297,7 +298,7 @@ const reads: readonly Mutant[] = [
   },
   {
     name: 'lost-link-ends-the-lease',
-    breaks: 'A lease does not end with the link to its holder.',
+    breaks: 'A lease does not end when the link to its holder closes.',
     edits: [
       { file: lease, find: 'if (!state.options.leaseReads && state.guard', replace: 'if (state.guard' },
     ],
@@ -307,7 +308,7 @@ const reads: readonly Mutant[] = [
   },
   {
     name: 'lease-without-a-majority',
-    breaks: 'A lease begins once a majority has answered its heartbeat.',
+    breaks: 'A lease starts only once a majority has answered the leader’s heartbeat.',
     edits: [{ file: leader, find: '[majority(voters.length) - 1] ?? 0;', replace: '[0] ?? 0;' }],
     nodes: 5,
     seedsMax: 2000,
@@ -315,7 +316,7 @@ const reads: readonly Mutant[] = [
   },
   {
     name: 'lease-longer-than-granted',
-    breaks: 'A lease is shorter than what was promised, by as much as clocks may drift.',
+    breaks: 'A lease is shorter than the granted period by the maximum clock drift.',
     edits: [
       {
         file: 'consensus/log/lease',
@@ -344,7 +345,7 @@ const reads: readonly Mutant[] = [
   ...leaseControls,
   {
     name: 'lease-kept-asleep',
-    breaks: 'A holder whose clock stood still has no lease any more.',
+    breaks: 'A leader whose clock has stopped gives up its lease.',
     edits: [{ file: server, find: 'endLease(role.lease);', replace: ';' }],
     nodes: 3,
     seedsMax: 3000,

@@ -1,34 +1,38 @@
 import type { Strategy } from '../src/faults/index.js';
 
-/** One exact change of one module's text, as its source reads; any white space there stands for any other. */
+/** A find-and-replace edit of one module. Any whitespace in the search text matches any other whitespace. */
 export type Edit = {
-  /** Below `shared/src`, without its ending: `consensus/raft/election`. */
+  /** The module's path under `shared/src`, without an extension, such as `consensus/raft/election`. */
   readonly file: string;
-  /** Must be found exactly once. */
+  /** The text to replace. It must occur exactly once. */
   readonly find: string;
-  /** JavaScript: it takes its place in the compiled module. */
+  /** The replacement. It must be JavaScript, because the edit is applied to the compiled module. */
   readonly replace: string;
 };
 
-/** A protocol, or the host below it, with one rule broken on purpose: the simulator must find it. */
+/** A deliberate bug in a protocol or in the runtime, which the simulator must detect. */
 export type Mutant = {
   readonly name: string;
-  /** The rule that it breaks, in a sentence, and where that is written. */
+  /** One sentence that states the rule that this mutant breaks, with its source. */
   readonly breaks: string;
   readonly edits: readonly Edit[];
   readonly nodes: number;
-  /** Where one kind of lie alone can tell the mutant from the rule: in every seed one node lies so, and nobody else. */
+  /**
+   * For a bug that only one Byzantine strategy exposes: in every seed, exactly one node uses this strategy.
+   */
   readonly lie?: Strategy;
-  /** Within so many seeds, from 1 on, it must be found. */
+  /** The simulator must detect the mutant within this many seeds, starting from seed 1. */
   readonly seedsMax: number;
-  /** The rules whose fall is the right one: those that say what is broken here, the most telling first. */
+  /** The invariants whose violation counts as detecting this mutant, most specific first. */
   readonly foundBy: readonly string[];
 };
 
-/** What is broken of one protocol, or of what protocols stand on: by the name under which it is simulated. */
+/** The mutants of one protocol or component, with the name under which the simulator runs it. */
 export type MutantList = { readonly protocol: string; readonly mutants: readonly Mutant[] };
 
-/** Rules that are the simulator's own and not a protocol's checker's. */
+/**
+ * The names of the invariants that the simulator checks itself, as opposed to those of a protocol's checker.
+ */
 export const simulatorRules: readonly string[] = [
   'own-code',
   'durable-stays',

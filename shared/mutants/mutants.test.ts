@@ -6,7 +6,7 @@ import { applyEdit } from './edits.js';
 import { findMutants, protocolsWithMutants } from './lists.js';
 import { simulatorRules } from './mutant.js';
 
-/** How many rules are broken of each at least. */
+/** The minimum number of mutants for each protocol. */
 const counts: { readonly [protocol: string]: number } = {
   raft: 25,
   pbft: 25,
@@ -20,16 +20,16 @@ const sources = path.join(import.meta.dirname, '../src');
 describe.each(protocolsWithMutants())('the mutants of %s', (name) => {
   const mutants = findMutants(name)?.mutants ?? [];
 
-  test('are enough, each with a name of its own', () => {
+  test('meet the minimum count and have unique kebab-case names', () => {
     const names = mutants.map((mutant) => mutant.name);
     expect(new Set(names).size).toBeGreaterThanOrEqual(counts[name] ?? 6);
     expect(names).toEqual([...new Set(names)]);
     for (const each of names) expect(each).toMatch(/^[a-z]+(-[a-z]+)*$/);
   });
 
-  test.each(mutants)('$name changes text that stands in the source exactly once', ({ edits }) => {
+  test.each(mutants)('$name edits text that occurs exactly once in the source', ({ edits }) => {
     expect(edits.length).toBeGreaterThan(0);
-    // One after the other, as they are made: a file may be changed in two places.
+    // Apply the edits in order, because a mutant may change one file twice.
     const texts = new Map<string, string>();
     for (const edit of edits) {
       const text = texts.get(edit.file) ?? readFileSync(path.join(sources, `${edit.file}.ts`), 'utf8');
@@ -39,7 +39,7 @@ describe.each(protocolsWithMutants())('the mutants of %s', (name) => {
     }
   });
 
-  test.each(mutants)('$name is found by rules that there are', ({ foundBy }) => {
+  test.each(mutants)('$name lists only invariants that exist', ({ foundBy }) => {
     const rules = findSimulated(name)?.rules.createChecker(['node1'], {}).rules ?? [];
     const known = [...rules.map((rule) => rule.name), ...simulatorRules];
     expect(foundBy.length).toBeGreaterThan(0);

@@ -5,11 +5,11 @@ const acceptor = `${folder}/acceptor`;
 const proposer = `${folder}/proposer`;
 const learner = `${folder}/learner`;
 
-/** What an acceptor promises, accepts and tells. */
+/** Mutants of the acceptor. */
 const acceptors: readonly Mutant[] = [
   {
     name: 'accept-below-promise',
-    breaks: 'Who has promised a ballot accepts nothing below it (P1a).',
+    breaks: 'An acceptor that has promised a ballot accepts no lower ballot (P1a).',
     edits: [
       {
         file: acceptor,
@@ -23,7 +23,7 @@ const acceptors: readonly Mutant[] = [
   },
   {
     name: 'promise-goes-back',
-    breaks: 'A lower ballot is promised nothing once a higher one has been (phase 1b).',
+    breaks: 'An acceptor does not promise a lower ballot after a higher one (phase 1b).',
     edits: [
       {
         file: acceptor,
@@ -37,7 +37,7 @@ const acceptors: readonly Mutant[] = [
   },
   {
     name: 'accepting-promises-nothing',
-    breaks: 'Who has accepted a ballot has promised it, too: what it accepts never goes back.',
+    breaks: 'Accepting a ballot also promises it, so the accepted ballot never decreases.',
     edits: [
       { file: acceptor, find: 'acceptor.promised = ballot; acceptor.accepted', replace: 'acceptor.accepted' },
     ],
@@ -47,7 +47,7 @@ const acceptors: readonly Mutant[] = [
   },
   {
     name: 'promise-tells-nothing',
-    breaks: 'A promise tells what was accepted (phase 1b).',
+    breaks: 'A promise reports the accepted proposal (phase 1b).',
     edits: [
       { file: acceptor, find: 'ballot, accepted: acceptor.accepted }', replace: 'ballot, accepted: null }' },
     ],
@@ -58,7 +58,7 @@ const acceptors: readonly Mutant[] = [
   {
     name: 'promise-tells-the-first',
     breaks:
-      'A promise tells the highest proposal that was accepted, not the one that an earlier promise told.',
+      'A promise reports the highest accepted proposal, not the one that an earlier promise reported.',
     edits: [
       {
         file: acceptor,
@@ -72,7 +72,7 @@ const acceptors: readonly Mutant[] = [
   },
   {
     name: 'promise-before-durable',
-    breaks: 'A promise is on disk before the proposer hears of it.',
+    breaks: 'An acceptor persists a promise before sending it.',
     edits: [
       {
         file: acceptor,
@@ -86,7 +86,7 @@ const acceptors: readonly Mutant[] = [
   },
   {
     name: 'accept-before-durable',
-    breaks: 'What is accepted is on disk before any learner hears of it.',
+    breaks: 'An acceptor persists an accepted proposal before notifying any learner.',
     edits: [
       {
         file: acceptor,
@@ -114,7 +114,7 @@ const acceptors: readonly Mutant[] = [
   },
   {
     name: 'forget-accepted-on-restart',
-    breaks: 'A restarted acceptor knows what it has accepted.',
+    breaks: 'A restarted acceptor remembers its accepted proposal.',
     edits: [
       {
         file: `${folder}/recovery`,
@@ -128,11 +128,11 @@ const acceptors: readonly Mutant[] = [
   },
 ];
 
-/** How a ballot comes to its value, and to its number. */
+/** Mutants of the proposer, which chooses a ballot's number and value. */
 const proposers: readonly Mutant[] = [
   {
     name: 'propose-own-value',
-    breaks: 'Where something was accepted, its value is proposed again (P2c).',
+    breaks: 'If any promise reports an accepted value, the proposer proposes that value (P2c).',
     edits: [
       {
         file: proposer,
@@ -146,7 +146,7 @@ const proposers: readonly Mutant[] = [
   },
   {
     name: 'adopt-the-lowest',
-    breaks: 'Of several accepted proposals the highest binds (P2c).',
+    breaks: 'The proposer adopts the accepted proposal with the highest ballot (P2c).',
     edits: [
       {
         file: proposer,
@@ -160,7 +160,7 @@ const proposers: readonly Mutant[] = [
   },
   {
     name: 'propose-at-half',
-    breaks: 'A value is proposed once a majority has promised, and no sooner.',
+    breaks: 'A value is proposed only after a majority has promised.',
     edits: [
       {
         file: proposer,
@@ -174,7 +174,7 @@ const proposers: readonly Mutant[] = [
   },
   {
     name: 'count-stale-promises',
-    breaks: 'A promise counts for the ballot that it was given to alone.',
+    breaks: 'A promise counts only for the ballot for which it was made.',
     edits: [
       {
         file: proposer,
@@ -202,7 +202,7 @@ const proposers: readonly Mutant[] = [
   },
   {
     name: 'reuse-ballot-after-restart',
-    breaks: "A ballot's number is never used again, not even after a crash.",
+    breaks: 'A ballot number is never reused, even after a crash.',
     edits: [
       {
         file: `${folder}/recovery`,
@@ -216,7 +216,7 @@ const proposers: readonly Mutant[] = [
   },
   {
     name: 'ballot-before-durable',
-    breaks: "A ballot's number is on disk before anybody hears of it.",
+    breaks: 'A proposer persists a ballot number before sending it.',
     edits: [
       {
         file: proposer,
@@ -230,7 +230,7 @@ const proposers: readonly Mutant[] = [
   },
   {
     name: 'ask-once',
-    breaks: 'Who has not answered a ballot is asked again.',
+    breaks: 'A proposer retransmits to the acceptors that have not answered.',
     edits: [
       {
         file: proposer,
@@ -244,11 +244,11 @@ const proposers: readonly Mutant[] = [
   },
 ];
 
-/** Who may say what was chosen, and who must hear it. */
+/** Mutants of how the chosen value is learnt and announced. */
 const learners: readonly Mutant[] = [
   {
     name: 'learn-at-half',
-    breaks: 'A value is chosen once a majority has accepted it, and no sooner.',
+    breaks: 'A value is chosen only after a majority has accepted it.',
     edits: [
       {
         file: learner,
@@ -262,7 +262,7 @@ const learners: readonly Mutant[] = [
   },
   {
     name: 'learn-across-ballots',
-    breaks: 'What a majority has accepted is chosen under one ballot, not under several.',
+    breaks: 'A value is chosen only if a majority has accepted it in the same ballot.',
     edits: [
       {
         file: learner,
@@ -276,7 +276,7 @@ const learners: readonly Mutant[] = [
   },
   {
     name: 'tell-accepted-as-chosen',
-    breaks: 'Who is asked for the decision tells of none before it knows of one.',
+    breaks: 'A node reports a value as chosen only once it has learnt that it is chosen.',
     edits: [
       {
         file: learner,
@@ -291,7 +291,7 @@ const learners: readonly Mutant[] = [
   },
   {
     name: 'never-catch-up',
-    breaks: 'Who has missed the decision asks for it.',
+    breaks: 'A node that has missed the chosen value asks for it.',
     edits: [
       { file: learner, find: "send(step, pick(random, known), { type: 'ask' })", replace: 'void known' },
     ],
@@ -301,7 +301,7 @@ const learners: readonly Mutant[] = [
   },
   {
     name: 'leave-it-unfinished',
-    breaks: 'What was accepted is finished by another proposer where its own has crashed.',
+    breaks: 'Another proposer completes an accepted proposal whose proposer has crashed.',
     edits: [
       {
         file: learner,
@@ -315,7 +315,7 @@ const learners: readonly Mutant[] = [
   },
   {
     name: 'answer-with-the-wish',
-    breaks: 'A user is told what was chosen, which may be what another has proposed.',
+    breaks: 'The user receives the chosen value, which may be another node’s proposal.',
     edits: [
       {
         file: learner,
@@ -330,7 +330,7 @@ const learners: readonly Mutant[] = [
   },
   {
     name: 'hand-over-once',
-    breaks: 'What another shall propose is handed over again: that one may have crashed.',
+    breaks: 'A value forwarded to another proposer is sent again, because that proposer may have crashed.',
     edits: [
       {
         file: `${folder}/requests`,
@@ -344,5 +344,5 @@ const learners: readonly Mutant[] = [
   },
 ];
 
-/** Single-decree Paxos, a rule broken in each; the rules are those of "Paxos Made Simple". */
+/** The mutants of single-decree Paxos, each of which breaks one rule from "Paxos Made Simple". */
 export const paxos: MutantList = { protocol: 'paxos', mutants: [...acceptors, ...proposers, ...learners] };

@@ -13,11 +13,14 @@ const reads = 'consensus/zab/reads';
 const replication = 'consensus/zab/replication';
 const requests = 'consensus/zab/requests';
 
-/** By the paper's phases: discovery, synchronization, broadcast; then what an implementation adds. */
+/**
+ * ZAB's mutants, in the order of the paper's phases (discovery, synchronization, broadcast), followed by
+ * implementation-specific ones.
+ */
 const mutants: readonly Mutant[] = [
   {
     name: 'promise-an-epoch-twice',
-    breaks: 'A server promises an epoch to one leader (phase 1: e > f.p).',
+    breaks: 'A server promises an epoch to at most one leader (phase 1: e > f.p).',
     edits: [{ file: follower, find: 'if (epoch > acceptedEpoch)', replace: 'if (epoch >= acceptedEpoch)' }],
     nodes: 5,
     seedsMax: 2000,
@@ -25,7 +28,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'follow-into-an-earlier-epoch',
-    breaks: 'Who has promised a later epoch follows nobody in an earlier one (phase 1).',
+    breaks: 'A server that has promised an epoch follows no leader of an earlier epoch (phase 1).',
     edits: [{ file: follower, find: 'if (epoch < acceptedEpoch) {', replace: 'if (false) {' }],
     nodes: 5,
     seedsMax: 2000,
@@ -33,7 +36,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'count-a-promise-to-another',
-    breaks: 'A promise that another leader has counts for nobody else (phase 1).',
+    breaks: 'A promise made to one leader does not count for another (phase 1).',
     edits: [
       {
         file: follower,
@@ -47,7 +50,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'lead-by-half',
-    breaks: 'An epoch takes the promises of a quorum (phase 1).',
+    breaks: 'An epoch requires promises from a quorum (phase 1).',
     edits: [
       {
         file: leader,
@@ -61,7 +64,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'newest-by-transaction-alone',
-    breaks: 'Of two histories that of the later epoch is the newer, whatever they end with (phase 1).',
+    breaks: 'The history with the later epoch is the newer one, whatever its last zxid (phase 1).',
     edits: [
       {
         file: history,
@@ -75,7 +78,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'newest-by-epoch-alone',
-    breaks: 'Of two histories of one epoch the longer one is the newer (phase 1).',
+    breaks: 'Of two histories with the same epoch, the longer one is the newer (phase 1).',
     edits: [
       {
         file: history,
@@ -89,7 +92,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'take-an-epoch-too-soon',
-    breaks: 'Whoever takes an epoch has all that it begins with (phase 2).',
+    breaks: 'A follower adopts an epoch only once it has the epoch’s whole initial history (phase 2).',
     edits: [{ file: follower, find: 'lastIndex(history) >= index &&', replace: '' }],
     nodes: 5,
     seedsMax: 3000,
@@ -97,7 +100,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'establish-too-soon',
-    breaks: 'A leader proposes once a quorum has taken its epoch (phase 2).',
+    breaks: 'A leader proposes only after a quorum has adopted its epoch (phase 2).',
     edits: [{ file: broadcast, find: 'if (index < role.initialIndex) return;', replace: '' }],
     nodes: 5,
     seedsMax: 200,
@@ -106,7 +109,7 @@ const mutants: readonly Mutant[] = [
   {
     name: 'count-who-has-not-taken-the-epoch',
     breaks:
-      'What a follower holds counts once it has taken the epoch, or the next leader may be chosen without it (phase 3).',
+      'A follower’s copies count only after it has adopted the epoch. Otherwise the next leader could be elected without them (phase 3).',
     edits: [{ file: broadcast, find: 'follower?.follows === true', replace: 'follower !== undefined' }],
     nodes: 5,
     seedsMax: 200,
@@ -114,7 +117,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'keep-what-the-leader-lacks',
-    breaks: 'A follower drops what its leader does not have (phase 2, TRUNC).',
+    breaks: 'A follower discards the transactions that its leader does not have (phase 2, TRUNC).',
     edits: [{ file: follower, find: 'cutFrom(step, history, index + 1);', replace: '' }],
     nodes: 5,
     seedsMax: 2000,
@@ -122,7 +125,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'truncate-one-too-few',
-    breaks: 'What a follower keeps is what the leader has too (phase 2, TRUNC).',
+    breaks: 'A follower keeps only transactions that the leader also has (phase 2, TRUNC).',
     edits: [
       {
         file: history,
@@ -137,7 +140,7 @@ const mutants: readonly Mutant[] = [
   {
     name: 'truncate-by-an-old-word',
     breaks:
-      'What a leader said of a history holds as long as it ends the same: a late message must not cut what has come since.',
+      'A truncation applies only if the history is unchanged, so that a late message cannot remove newer transactions.',
     edits: [
       {
         file: follower,
@@ -187,7 +190,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'promise-before-durable',
-    breaks: 'An epoch is on disk, promised or taken, before anybody hears of it.',
+    breaks: 'A server persists a promised or adopted epoch before announcing it.',
     edits: [{ file: durability, find: 'Math.max(write, hardStateWrite)', replace: 'write' }],
     nodes: 3,
     seedsMax: 200,
@@ -195,7 +198,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'forget-the-promise-on-restart',
-    breaks: 'A restarted server has promised what it had promised (f.p is on stable storage).',
+    breaks: 'A restarted server remembers its promised epoch (f.p is on stable storage).',
     edits: [
       {
         file: 'consensus/zab/recovery',
@@ -210,7 +213,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'forget-the-epoch-on-restart',
-    breaks: 'A restarted server knows which epoch it has taken (f.a is on stable storage).',
+    breaks: 'A restarted server remembers its adopted epoch (f.a is on stable storage).',
     edits: [
       {
         file: 'consensus/zab/recovery',
@@ -233,7 +236,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'count-on-across-epochs',
-    breaks: 'Each epoch’s transactions are counted from 1 on.',
+    breaks: 'Each epoch numbers its transactions from 1.',
     edits: [
       {
         file: requests,
@@ -247,7 +250,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'never-send-again',
-    breaks: 'What was lost on its way is sent again.',
+    breaks: 'Lost messages are retransmitted.',
     edits: [
       {
         file: replication,
@@ -261,7 +264,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'vote-for-the-highest-id',
-    breaks: 'A server votes for nobody who knows less, since that one can’t lead (phase 0).',
+    breaks: 'A server does not vote for a candidate with an older history, because that candidate cannot lead (phase 0).',
     edits: [
       { file: election, find: 'compareHistories(history, own) <= 0', replace: 'true' },
       { file: election, find: 'compareHistories(vote, own) >= 0 &&', replace: '' },
@@ -273,7 +276,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'follow-the-silent',
-    breaks: 'A follower that hears nothing from its leader looks for another.',
+    breaks: 'A follower that receives nothing from its leader starts a new election.',
     edits: [{ file: follower, find: 'now - heardAt > ticks * tickMs', replace: 'false' }],
     nodes: 3,
     seedsMax: 2000,
@@ -281,7 +284,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'read-without-a-round',
-    breaks: 'A read waits until a quorum has shown that it still follows.',
+    breaks: 'A read waits until a quorum has confirmed that it still follows the leader.',
     edits: [{ file: reads, find: 'follows && round >= role.readRound', replace: 'follows' }],
     nodes: 3,
     seedsMax: 2000,
@@ -289,7 +292,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'keep-history-before-a-snapshot',
-    breaks: 'A follower that installs a snapshot goes on from there (SNAP).',
+    breaks: 'A follower that installs a snapshot continues its history from the snapshot (SNAP).',
     edits: [
       {
         file: follower,
@@ -304,7 +307,7 @@ const mutants: readonly Mutant[] = [
   {
     name: 'stand-unheard',
     breaks:
-      'A server stands for election once a majority hears it, too: a link may carry one way alone (phase 0).',
+      'A server becomes a candidate only if a majority also receives its messages, because links can fail in one direction (phase 0).',
     edits: [{ file: election, find: '.filter(([, { hears }]) => hears)', replace: '' }],
     nodes: 5,
     seedsMax: 200,
@@ -313,7 +316,7 @@ const mutants: readonly Mutant[] = [
   {
     name: 'count-an-observer',
     breaks:
-      'An observer counts for nothing: reads wait until a quorum of voters has shown that it still follows.',
+      'An observer does not count towards the quorum of voters that confirms a read.',
     edits: [
       {
         file: observers,
@@ -327,7 +330,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'answer-from-an-older-state',
-    breaks: 'No server answers a local read from an older state than its client has seen.',
+    breaks: 'A server never answers a local read from an older state than the client has seen.',
     edits: [{ file: reads, find: 'if (appliedIndex < seen)', replace: 'if (false)' }],
     nodes: 3,
     seedsMax: 200,
@@ -335,7 +338,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'forget-own-writes',
-    breaks: 'What a client has written counts for what it has seen.',
+    breaks: 'A client’s own writes count as state that it has seen.',
     edits: [
       {
         file: client,
@@ -349,7 +352,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'begin-with-a-local-read',
-    breaks: 'The first read of a client’s life is linearizable: it has seen things in earlier ones.',
+    breaks: 'A client’s first read after a restart is linearizable, because it may have seen newer state before.',
     edits: [{ file: localReads, find: 'seen > 0 &&', replace: '' }],
     nodes: 3,
     seedsMax: 600,
@@ -357,7 +360,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'sync-with-the-nearest',
-    breaks: 'A `sync` asks the leader: after it a local read shows all that was committed.',
+    breaks: 'A `sync` goes to the leader, so that a later local read reflects everything committed before it.',
     edits: [{ file: localReads, find: "readOperation(operation)?.op !== 'sync'", replace: 'true' }],
     nodes: 3,
     seedsMax: 200,

@@ -6,7 +6,7 @@ import { raftFacts } from './consensus/raft/index.js';
 import { zabFacts } from './consensus/zab/index.js';
 import type { AnyFacts, ProtocolKind, ProtocolName } from './core/index.js';
 
-/** Of the protocols in the registry, in its order. */
+/** The manifests of all registered protocols, in registry order. */
 const facts: readonly AnyFacts[] = [
   paxosFacts,
   multiPaxosFacts,
@@ -18,7 +18,7 @@ const facts: readonly AnyFacts[] = [
   gossipFacts,
 ];
 
-/** What pages ask of the protocol of that name, or null. */
+/** Returns the manifest of the named protocol, or null if there is none. */
 export function findFacts(name: string): AnyFacts | null {
   return facts.find((each) => each.name === name) ?? null;
 }

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { findFacts, runnableProtocols } from './facts.js';
 import { findProtocol } from './registry.js';
 
-describe('the registry', () => {
-  it('finds every protocol whose facts pages know, and no other', () => {
+describe('the protocol registry', () => {
+  it('finds a matching protocol for every manifest, and returns null for an unknown name', () => {
     for (const name of runnableProtocols()) {
       expect(findProtocol(name)?.name).toBe(name);
       expect(findProtocol(name)).toMatchObject(findFacts(name) ?? {});

@@ -6,10 +6,10 @@ import { raft } from './consensus/raft/index.js';
 import { zab } from './consensus/zab/index.js';
 import type { AnyProtocol } from './core/index.js';
 
-/** The protocols there are. CONTRIBUTING.md says how to add one. */
+/** All registered protocols. CONTRIBUTING.md explains how to add one. */
 const protocols: readonly AnyProtocol[] = [paxos, multiPaxos, raft, zab, pbft, bestEffort, reliable, gossip];
 
-/** The protocol of that name, or null. */
+/** Returns the named protocol, or null if there is none. */
 export function findProtocol(name: string): AnyProtocol | null {
   return protocols.find((protocol) => protocol.name === name) ?? null;
 }

@@ -1,4 +1,4 @@
-# Quorate for a campus: a balancer, two servers, their Redis, and coturn. docs/hosting.md has the lines of .env.
+# Runs a load balancer, two Quorate servers, Redis and coturn. See docs/hosting.md for the variables in .env.
 name: quorate
 
 x-confined: &confined
@@ -11,13 +11,13 @@ x-confined: &confined
 x-low-ports: &low-ports
   net.ipv4.ip_unprivileged_port_start: 443
 
-x-turn-secret: &turn-secret ${QUORATE_TURN_SECRET:?make one by openssl rand -hex 32}
+x-turn-secret: &turn-secret ${QUORATE_TURN_SECRET:?generate one with openssl rand -hex 32}
 
 x-server: &server
   <<: *confined
   build: { context: ../.., dockerfile: signaling-server/deploy/Containerfile, target: quorate }
-  # coturn answers STUN, too.
-  command: --turn ${TURN_HOST:?the name of TURN_ADDRESS} --stun off --trust-proxy uniquelocal --drain 5
+  # The built-in STUN server is off because coturn also provides STUN.
+  command: --turn ${TURN_HOST:?the hostname of TURN_ADDRESS} --stun off --trust-proxy uniquelocal --drain 5
   environment:
     QUORATE_REDIS: redis://redis
     QUORATE_TURN_SECRET: *turn-secret
@@ -35,14 +35,14 @@ services:
     volumes: ["./haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro"]
     secrets: [site.pem]
     sysctls: *low-ports
-    ports: ["${SITE_ADDRESS:?this machine's address for the page}:443:443"]
+    ports: ["${SITE_ADDRESS:?the IP address on which to serve the site}:443:443"]
     networks: [outside, inside]
     depends_on: [one, two]
 
   one: *server
   two: *server
 
-  # It keeps nothing: tabs tell their rooms anew.
+  # Persistence is off because Redis only carries messages between the servers.
   redis:
     <<: *confined
     image: redis:7
@@ -60,7 +60,7 @@ services:
     sysctls: *low-ports
     ulimits: { nofile: 65536 }
     ports:
-      - ${TURN_ADDRESS:?a second address of this machine}:3478:3478/udp
+      - ${TURN_ADDRESS:?a second IP address of this machine for TURN}:3478:3478/udp
       - ${TURN_ADDRESS}:443:443
     networks: [turn]
 
@@ -71,4 +71,4 @@ networks:
 
 secrets:
   site.pem:
-    file: ${SITE_PEM:?the file with the certificate, its issuers and its key}
+    file: ${SITE_PEM:?the PEM file with the certificate chain and private key}

@@ -1,9 +1,9 @@
 #!/bin/sh
-# Starts coturn in its container. Tabs meet at the container's own address, so no port for relaying has to be published.
+# Starts coturn in its container. Traffic is relayed within the container's own address, so no relay ports need publishing.
 set -eu
 umask 077
 address=$(hostname -I | cut -d ' ' -f 1)
-# The secret goes into a file, since the host's users can see a container's arguments.
+# Write the secret to a file, because a container's arguments are visible to all users of the machine.
 cat /etc/quorate/turnserver.conf - > /tmp/turnserver.conf <<END
 listening-ip=$address
 relay-ip=$address

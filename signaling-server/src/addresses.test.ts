@@ -14,11 +14,11 @@ function nic(address: string, mac = 'a4:83:e7:01:02:03', internal = false): Netw
   return [address.includes(':') ? { ...common, family: 'IPv6', scopeid: 0 } : { ...common, family: 'IPv4' }];
 }
 
-describe('lanAddresses', () => {
+describe('listLanUrls', () => {
   const wifi = '203.0.113.9';
 
   it.each<[string, Interfaces, string[]]>([
-    ['an adapter with an unknown name', { lab0: nic('10.5.0.2'), wlan0: nic(wifi) }, [wifi]],
+    ['an adapter with an unknown name', { misc0: nic('10.5.0.2'), wlan0: nic(wifi) }, [wifi]],
     ['a second physical adapter', { eth0: nic('192.168.7.2'), wlan0: nic(wifi) }, [wifi]],
     [
       'a cable, although the default route is on a Hyper-V switch',
@@ -37,7 +37,7 @@ describe('lanAddresses', () => {
     ['a VPN with the default route', { utun4: nic('10.8.0.2'), en0: nic(wifi) }, ['10.8.0.2']],
     ['a VPN with an unknown name', { NordLynx: nic('10.8.0.2', noMac), 'Wi-Fi': nic(wifi) }, ['10.8.0.2']],
     ['Cisco’s VPN', { 'Ethernet 3': nic('10.8.0.2', '00:05:9a:3c:7a:00'), 'Wi-Fi': nic(wifi) }, ['10.8.0.2']],
-  ])('prefers the Wi-Fi to %s, and lists both', (_, interfaces, routed) => {
+  ])('ranks the Wi-Fi address above %s, and lists both', (_, interfaces, routed) => {
     expect(lanAddresses(place, interfaces, routed)).toEqual([`http://${wifi}:3000`, expect.any(String)]);
   });
 
@@ -76,7 +76,7 @@ it('does not treat a port that is forwarded into a container as local', () => {
   expect(isLocalRequest('::ffff:127.0.0.1', 'localhost:3000')).toBe(true);
 });
 
-it('keeps the last snapshot while the interfaces cannot be listed, and reports that once', async () => {
+it('keeps the last network snapshot while the interfaces cannot be listed, and reports the error once', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const network: Network = { interfaces: { wlan0: nic('10.20.0.7') }, routed: [] };
@@ -92,7 +92,7 @@ it('keeps the last snapshot while the interfaces cannot be listed, and reports t
   expect([monitor.current, onChange.mock.calls.length, onError.mock.calls.length]).toEqual([network, 0, 1]);
 });
 
-describe('a running server', () => {
+describe('LAN addresses of a running server', () => {
   const networkAt = (address: string): Network => ({
     interfaces: { wlan0: nic(address) },
     routed: [address],
@@ -102,7 +102,7 @@ describe('a running server', () => {
       get(`${url}/config.json`, { headers }, (response) => resolve(json(response))).on('error', reject),
     );
 
-  it('updates config.json, the terminal and its members’ STUN address after a change of Wi-Fi', async () => {
+  it('updates config.json, the banner and the members’ STUN address after a change of Wi-Fi network', async () => {
     let network = networkAt('10.20.0.7');
     const onAddressChange = vi.fn();
     const server = await startServer({ host: '0.0.0.0', readNetwork: async () => network, onAddressChange });
@@ -116,7 +116,7 @@ describe('a running server', () => {
     expect(await configAt(server.url)).toMatchObject({ lanAddresses: [`http://172.20.10.2:${server.port}`] });
   });
 
-  it('does not reveal its addresses to a page that has a name of its own', async () => {
+  it('does not reveal its LAN addresses to a request for a non-loopback hostname', async () => {
     const server = await startServer({ host: '0.0.0.0', readNetwork: async () => networkAt('10.20.0.7') });
     expect(await configAt(server.url, { host: 'classroom.test:4813' })).toMatchObject({ lanAddresses: [] });
   });

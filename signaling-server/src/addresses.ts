@@ -7,18 +7,24 @@ type Candidate = NetworkInterfaceInfo & { readonly name: string };
 
 const bridgeName =
   /^(docker|br-|veth|virbr|vmnet|vmenet|vboxnet|vnic|lx[cd]br|incusbr|podman|cni)|VirtualBox|VMware/i;
-/** Host adapters of VirtualBox, VMware, Hyper-V, Parallels and LXD. Windows often names them just "Ethernet 2". */
+/**
+ * MAC prefixes of the host adapters of VirtualBox, VMware, Hyper-V, Parallels and LXD. Windows often gives
+ * these adapters a generic name such as "Ethernet 2".
+ */
 const bridgeMac = /^(0a:00:27|00:50:56:c0|00:15:5d|00:1c:42|00:16:3e)/i;
 const tunnelName = /^(u?tun|tap|wg|ppp|ipsec|tailscale|zt)|VPN|WireGuard|ZeroTier/i;
-/** No hardware address at all, or an adapter of OpenVPN, Cisco, Fortinet or GlobalProtect. */
+/**
+ * Matches an all-zero MAC address, or the MAC prefix of an OpenVPN, Cisco, Fortinet or GlobalProtect adapter.
+ */
 const tunnelMac = /^(00:00:00:00:00:00|00:ff|00:05:9a|00:09:0f|02:50:41)/i;
 const privateAddress = /^(192\.168\.|10\.|172\.(1[6-9]|2\d|3[01])\.)/;
 /** Link-local addresses, and the IPv4 address that a host on an IPv6-only network gives itself (RFC 7335). */
 const unreachableAddress = /^(169\.254\.|fe[89ab].:|192\.0\.0\.[0-7]$)/i;
 
 /**
- * Ranks an address for invitations; lower is better. The default route decides, unless it leads into a VPN, where no phone in the
- * room is. The other criteria are guesses for that case and for a hotspot without a default route.
+ * Ranks a local address for use in invitation links; lower is better. The address of the default route wins
+ * unless it belongs to a VPN, which phones in the classroom cannot reach. The other criteria are heuristics
+ * for that case and for a hotspot without a default route.
  */
 function rank({ name, mac, netmask, family, address }: Candidate, routed: readonly string[]): number {
   const isRouted = routed.includes(address);
@@ -37,21 +43,24 @@ function rank({ name, mac, netmask, family, address }: Candidate, routed: readon
 const everywhere = ['0.0.0.0', '::'];
 const loopback = /^((.+\.)?localhost|(::ffff:)?127\.[\d.]+|::1)$/;
 
-/** Where a server listens. */
+/** The scheme, host and port on which the server listens. */
 export type Place = {
   readonly scheme: 'http' | 'https';
   readonly host: string;
   readonly port: number;
-  /** Those of its certificate, by which alone browsers believe that it is the server. */
+  /** DNS names in the server's certificate. Browsers trust the server only under these names. */
   readonly names: readonly string[];
 };
 
-/** With IPv6 in brackets, and without the port that browsers assume. */
+/** Formats the server's origin for `host`, with IPv6 addresses in brackets and without a default port. */
 function urlOf({ scheme, port }: Place, host: string): string {
   return new URL(`${scheme}://${host.includes(':') ? `[${host}]` : host}:${port}`).origin;
 }
 
-/** The address for this machine's own browser. Loopback is a secure context, a LAN address is not without HTTPS. */
+/**
+ * Returns the URL for a browser on this machine. It prefers `localhost`, which is a secure context even
+ * without HTTPS.
+ */
 export function localAddress(place: Place): string {
   const [name = everywhere.includes(place.host) ? 'localhost' : place.host] = place.names;
   return urlOf(place, name);
@@ -72,14 +81,17 @@ export function isLocalRequest(peer: string | undefined, hostHeader: string | un
 }
 
 /**
- * The host of this server as others name it to reach it, for a page that came from `pageHost` (a Host header): the page's own address
- * for it, or, for a page on this very machine, its first address in the network. Null where there is none.
+ * Returns the hostname at which other machines can reach this server, or null if there is none. That is the
+ * hostname in `pageHost` (a Host header), or the first LAN address if the page was loaded over loopback.
  */
 export function reachableHost(pageHost: string | undefined, [first]: readonly string[]): string | null {
   return remoteHostname(pageHost) ?? (first === undefined ? null : new URL(first).hostname);
 }
 
-/** Returns the URLs at which other machines can reach the server, best first. `routed`: source addresses of the default routes. */
+/**
+ * Returns the URLs at which other machines can reach the server, best first. `routed` holds the source
+ * addresses of the default routes.
+ */
 export function lanAddresses(place: Place, interfaces: Interfaces, routed: readonly string[] = []): string[] {
   const { host } = place;
   if (loopback.test(host)) return [];
@@ -96,7 +108,7 @@ export function lanAddresses(place: Place, interfaces: Interfaces, routed: reado
 
 /** The current LAN addresses of a running server. */
 export class LanAddresses extends NetworkMonitor {
-  /** `onChange` is called when the best address has changed. */
+  /** `onChange` is called when the best-ranked address changes. */
   constructor(
     private readonly place: () => Place,
     read: () => Promise<Network>,
@@ -109,7 +121,7 @@ export class LanAddresses extends NetworkMonitor {
         if (this.list(previous)[0] !== this.list()[0]) onChange();
       },
       onError: (error) =>
-        log.warn({ err: error }, 'could not list the network interfaces; name an address with --host'),
+        log.warn({ err: error }, 'could not list the network interfaces; pass an address with --host'),
     });
   }
 
@@ -117,7 +129,10 @@ export class LanAddresses extends NetworkMonitor {
     return lanAddresses(this.place(), interfaces, routed);
   }
 
-  /** Only a page on this machine gets the list. Any other invites to its own URL, which also works behind a proxy or NAT. */
+  /**
+   * Returns the LAN addresses for a request from this machine, and an empty list for any other. Remote pages
+   * build invitations from their own URL, which also works behind a proxy or NAT.
+   */
   visibleTo({ socket, headers }: IncomingMessage): string[] {
     return isLocalRequest(socket.remoteAddress, headers.host) ? this.list() : [];
   }

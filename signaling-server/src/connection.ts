@@ -63,7 +63,7 @@ function checked<Schema extends v.GenericSchema>(
 
 const badPacket = refuse(
   'bad-message',
-  `The message "relay" takes a node id and at most ${signalingLimits.relayPacketBytesMax} bytes, and has no answer.`,
+  `The "relay" message takes a node id and at most ${signalingLimits.relayPacketBytesMax} bytes, and no acknowledgement callback.`,
 );
 
 function isPacket(args: readonly unknown[]): args is [to: string, packet: Uint8Array] {
@@ -82,12 +82,15 @@ function handlersOf(lobby: Lobby, post: Post): ReadonlyMap<string, Handler> {
     }),
     checked('leave', LeaveRequestSchema, () => ({ run: (visitor) => lobby.leave(visitor) })),
     checked('ping', PingRequestSchema, () => reply({ ok: true })),
-    // A well-formed packet does not come this way.
+    // Only malformed relay messages reach this handler. `accept` forwards valid packets directly.
     ['relay', () => reply(badPacket)],
   ]);
 }
 
-/** Everything that arrives on one connection goes through here: schema, limit, handler, answer, in this order. The relay's packets take a short cut. */
+/**
+ * Handles the messages of all client connections. Each message is validated, rate-limited, handled and
+ * acknowledged, in that order. Relay packets bypass this pipeline and are forwarded immediately.
+ */
 export class Desk {
   readonly #messages: Limiter;
   readonly #handlers: ReadonlyMap<string, Handler>;
@@ -113,11 +116,12 @@ export class Desk {
       relayed: new Meter(),
       wasted: new Meter(),
     };
-    // One at a time: a signal sent right after a join must find the join done, though the limiter answers later.
+    // The rate limiter is asynchronous, so messages are queued: a signal sent right after a join must be
+    // handled after that join.
     let turn = Promise.resolve();
     let waiting = 0;
     let waitingSignalsLength = 0;
-    const fail = (error: unknown) => this.log.error({ err: error, socket: socket.id }, 'could not answer');
+    const fail = (error: unknown) => this.log.error({ err: error, socket: socket.id }, 'could not reply to a message');
     // This middleware never calls `next`. socket.io would otherwise emit the event on the socket itself, where a name
     // chosen by the client, such as "error", reaches listeners that are meant for local events.
     socket.use(([event, ...args]: readonly unknown[]) => {
@@ -127,7 +131,8 @@ export class Desk {
       const acknowledge = typeof last === 'function' ? (last as Acknowledge) : undefined;
       waiting += 1;
       waitingSignalsLength += signalLength;
-      // Who asks for a seat may have to wait, and all behind that would pile up unpaid.
+      // A join can be delayed, and the messages queued behind it are not rate-limited yet, so the queue is
+      // bounded.
       if (!visitor.place && (waiting > waitingMessagesMax || waitingSignalsLength > waitingSignalsLengthMax))
         return this.#endFlood(visitor);
       turn = turn
@@ -152,7 +157,8 @@ export class Desk {
     const drop = this.post.forward(visitor, to, packet, nowMs);
     if (drop === undefined) return;
     this.post.relay.noteDropped(drop);
-    // An honest tab waits for its peers' acknowledgements, and so never loses as much as it may send.
+    // A correct client waits for its peers' acknowledgements, so its dropped traffic never reaches its rate
+    // limit.
     if (visitor.wasted.add(packet.length + packetCostBytes, nowMs) > this.limits.relayTabRateMax)
       this.#endFlood(visitor);
   }
@@ -161,7 +167,7 @@ export class Desk {
     if (!socket.connected) return;
     this.refusals.note(address, {
       code: 'flood',
-      message: 'A flood ended the connection.',
+      message: 'The connection was closed because it sent too many messages.',
       socket: socket.id,
     });
     socket.disconnect(true);
@@ -187,7 +193,7 @@ export class Desk {
     const handler = this.#handlers.get(event);
     if (!handler) {
       const known = [...this.#handlers.keys()].join(', ');
-      return reply(refuse('bad-message', `There is no such message. Known are: ${known}.`));
+      return reply(refuse('bad-message', `Unknown message type. Supported types: ${known}.`));
     }
     try {
       return handler(payload);
@@ -206,6 +212,6 @@ export class Desk {
 
   #internalError(error: unknown): Answer {
     this.log.error({ err: error }, 'failed to handle a message');
-    return refuse('internal', 'The server failed at this. Try again; its log says more.');
+    return refuse('internal', 'Internal server error. Try again; the server log has details.');
   }
 }

@@ -1,7 +1,7 @@
 import { type Refusal, signalingVersion } from '@quorate/shared/wire';
 import type { Reason } from './bounds/refusals.js';
 
-/** The origin of a URL as browsers write it, or undefined for what is none. */
+/** Returns the normalised origin of an HTTP or HTTPS URL, or undefined if `text` is not such a URL. */
 export function parseOrigin(text: string): string | undefined {
   if (!URL.canParse(text)) return undefined;
   const { protocol, origin } = new URL(text);
@@ -9,8 +9,11 @@ export function parseOrigin(text: string): string | undefined {
 }
 
 /**
- * Why a browser page may not connect, or undefined if it may. WebSocket is not covered by CORS: without this check any page
- * on the web could use a class's server. A request without Origin comes from no browser and could claim what it likes.
+ * Returns the reason to reject a page's origin, or undefined if the origin is allowed.
+ *
+ * CORS does not apply to WebSockets, so without this check any website could use the server. Requests without
+ * an Origin header are allowed, because they come from non-browser clients, which could forge the header
+ * anyway.
  */
 export function refuseOrigin(
   origin: string | undefined,
@@ -23,16 +26,19 @@ export function refuseOrigin(
   const isOwn = parsed !== undefined && parseOrigin(`${new URL(parsed).protocol}//${host ?? ''}`) === parsed;
   if (isOwn || (parsed !== undefined && allowed.includes(parsed))) return undefined;
   const message =
-    'This origin may not connect. Start the server with --origin to allow it. A reverse proxy must pass the Host header on.';
+    'This origin is not allowed. Start the server with --origin to allow it. A reverse proxy must forward the Host header.';
   return { code: 'foreign-origin', message, origin: parsed };
 }
 
-/** Why a handshake is refused, or undefined for a welcome. `auth` is whatever the other side sent. */
+/**
+ * Returns a refusal if the client uses another version of the signaling protocol, and otherwise undefined.
+ * `auth` is the unvalidated handshake payload.
+ */
 export function refuseVersion(auth: unknown): Refusal | undefined {
   const version = typeof auth === 'object' && auth !== null && 'version' in auth ? auth.version : undefined;
   if (version === signalingVersion) return undefined;
   return {
     code: 'version-mismatch',
-    message: `This server speaks version ${signalingVersion} of the signaling protocol. Reload the page to get the same.`,
+    message: `This server uses version ${signalingVersion} of the signaling protocol. Reload the page to update it.`,
   };
 }

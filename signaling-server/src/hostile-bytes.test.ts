@@ -22,7 +22,7 @@ const requests = {
 } as const;
 const names = ['open', 'join', 'signal'] as const;
 
-test('hostile requests pass their schema or not, and nothing is thrown', () => {
+test('request schemas accept or reject fuzzed requests without throwing', () => {
   const random = seedRandom(1, 'requests');
   const schemas = { open: OpenRequestSchema, join: JoinRequestSchema, signal: SignalRequestSchema };
   const count = full ? 150_000 : 2_000;
@@ -35,14 +35,14 @@ test('hostile requests pass their schema or not, and nothing is thrown', () => {
   expect(passed).toBeLessThan(count);
 });
 
-test('every hostile event is answered, its sender told why, and others in their room notice nothing', {
+test('replies to every fuzzed event without an internal error, and other rooms are unaffected', {
   timeout,
 }, async () => {
   const random = seedRandom(2, 'events');
   const server = await startServer({ limits: roomy });
   const { tabs } = await openRoom(server, 'ann', 'ben');
   const [ann, ben] = tabs;
-  if (ann === undefined || ben === undefined) throw new Error('a room of two');
+  if (ann === undefined || ben === undefined) throw new Error('expected a room with two tabs');
   const eve = await openTab(server, 'eve');
   const count = full ? 5_000 : 300;
   let refused = 0;
@@ -64,7 +64,7 @@ test('every hostile event is answered, its sender told why, and others in their 
   await eventually(() => expect(ben.signals).toHaveLength(1));
 });
 
-test('packets of garbage end their connection at most; the server goes on', { timeout }, async () => {
+test('keeps serving clients after other connections send garbage packets', { timeout }, async () => {
   const random = seedRandom(3, 'packets');
   const server = await startServer({ limits: roomy });
   const valid = [

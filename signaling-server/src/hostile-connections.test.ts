@@ -44,7 +44,7 @@ it.each([
 ])('rejects an event named "error" with %s like any unknown event', async (_name, packet) => {
   const { socket, receive } = await openSession(await startServer());
   socket.send(packet);
-  await receive('There is no such message');
+  await receive('Unknown message type');
   socket.send('421["ping",{}]');
   await receive('431[{"ok":true}]');
 });
@@ -84,7 +84,7 @@ it('does not queue pongs for a client that does not read', async () => {
   socket.send('42["last"]');
   await eventually(async () => expect(await violations(server)).toBe(1));
   socket.resume();
-  await receive('There is no such message');
+  await receive('Unknown message type');
   expect(pongs).toBeGreaterThan(0);
   expect(pongs).toBeLessThan(pings);
 });

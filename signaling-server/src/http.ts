@@ -7,9 +7,9 @@ export type HttpParts = {
   readonly staticDir: string | undefined;
   readonly relay: boolean;
   readonly lanAddresses: (request: IncomingMessage) => string[];
-  /** Why the page that asks may not use this server, if it may not. */
+  /** Returns an error message if the request's origin may not use this server, and otherwise undefined. */
   readonly refusePage: (request: IncomingMessage) => string | undefined;
-  /** Whether newcomers are welcome, or why not. */
+  /** Returns `ready` if the server should receive new clients, and otherwise the reason why not. */
   readonly readiness: () => 'ready' | 'stopping' | 'no Redis';
   readonly metrics: () => string;
   /** Called when a request fails, for example because the process has run out of file descriptors. */
@@ -18,13 +18,13 @@ export type HttpParts = {
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 
-// A script that styles an element through an attribute needs inline styles.
-// No COOP or COEP: they would take the page away from teachers who embed it, for nothing that we use.
+// Inline styles are allowed because scripts set the `style` attribute. COOP and COEP are omitted: Quorate
+// does not need them, and they would prevent teachers from embedding the page.
 const securityHeaders = {
   'Content-Security-Policy': [
     "default-src 'self'",
-    // A page keeps its worker's scripts in memory, for when its server has gone.
-    // The hash allows the inline script in client/index.html.
+    // `blob:` lets a page start its worker from memory while the server is down. The hash allows the inline
+    // script in client/index.html.
     "script-src 'self' blob: 'sha256-j96WIUHI6fGaP+NuB8v9dxvQv7pdVQ75eji4/e1k3IE='",
     "worker-src 'self' blob:",
     "connect-src 'self'",
@@ -36,7 +36,7 @@ const securityHeaders = {
     "form-action 'self'",
   ].join('; '),
   'X-Content-Type-Options': 'nosniff',
-  // The address of a room holds its code, which is nobody else's business.
+  // A room's URL contains the room code, which must not leak to other sites.
   'Referrer-Policy': 'no-referrer',
 } as const;
 
@@ -58,12 +58,15 @@ async function serveClient(
   const [path = ''] = (request.url ?? '/').split('?', 1);
   if (staticDir !== undefined && (await serveFile(staticDir, path, request, response))) return;
   const hint =
-    'There is no built client here. Give --static its folder. In the sources, npm start builds it.';
+    'The built client was not found. Pass its directory with --static. In a source checkout, npm start builds it.';
   if (path === '/') sendText(response, 404, hint);
   else sendUnknown(request, response);
 }
 
-/** A mistyped address leads to the page, which can't be sent in its place: it names its parts relative to itself. */
+/**
+ * Redirects an unknown path to the start page, or responds with 404 if the path has a file extension. The
+ * page cannot be served at the unknown path, because it loads its assets by relative URLs.
+ */
 function sendUnknown({ url = '/' }: IncomingMessage, response: ServerResponse): void {
   const [path = ''] = url.split('?', 1);
   if (extname(path) !== '') sendText(response, 404, 'Not found.');
@@ -83,7 +86,10 @@ function redirect(response: ServerResponse, location: string): void {
   response.writeHead(302, { Location: location }).end();
 }
 
-/** Answers everything that is not socket.io: health, metrics, configuration, and the built client. */
+/**
+ * Creates the handler for all HTTP requests except those of socket.io: health checks, metrics, configuration
+ * and the built client.
+ */
 export function createHttpHandler({
   staticDir,
   relay,
@@ -97,7 +103,7 @@ export function createHttpHandler({
     for (const [name, value] of Object.entries(securityHeaders)) response.setHeader(name, value);
     if (request.method !== 'GET' && request.method !== 'HEAD') {
       response.setHeader('Allow', 'GET, HEAD');
-      sendText(response, 405, 'Only GET and HEAD are answered here.');
+      sendText(response, 405, 'Only GET and HEAD are supported.');
       return;
     }
     const path = (request.url ?? '/').split('?', 1)[0];
@@ -114,7 +120,8 @@ export function createHttpHandler({
         lanAddresses: lanAddresses(request),
       };
       const refusal = refusePage(request);
-      // A rejected origin can read only the 403, which lets a static copy tell its administrator about --origin.
+      // A rejected origin may read the 403 response, so that a statically hosted client can show the hint
+      // about --origin.
       const { origin } = request.headers;
       if (origin !== undefined)
         response.setHeader('Access-Control-Allow-Origin', refusal === undefined ? origin : '*');
@@ -128,7 +135,7 @@ export function createHttpHandler({
     route(request, response).catch((error: unknown) => {
       onError(error);
       if (response.headersSent) response.destroy();
-      else sendText(response, 500, 'The server could not answer this request. Try again; its log says more.');
+      else sendText(response, 500, 'Internal server error. Try again; the server log has details.');
     });
   };
 }

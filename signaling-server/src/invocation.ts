@@ -1,7 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
-/** What was typed to start this program, up to its options: messages tell people what to type instead. */
+/**
+ * Returns the command that started this program, without its options, so that messages can suggest a
+ * corrected command line.
+ */
 export function invocation(program: string, env: NodeJS.ProcessEnv, cwd: string): string {
   const script = env['npm_lifecycle_event'];
   if (script === 'start') return 'npm start --';
@@ -9,9 +12,12 @@ export function invocation(program: string, env: NodeJS.ProcessEnv, cwd: string)
   return path.extname(program) === '' ? path.basename(program) : `node ${path.relative(cwd, program)}`;
 }
 
-/** Who ran a tarball must be told that tarball: by a bare name, npx would fetch whatever a registry has under it. */
+/**
+ * Returns the package specifier that was passed to npx. If the user ran a tarball, the suggested command must
+ * name that tarball, because npx would download a bare name from the registry.
+ */
 function packageGivenToNpx(program: string, cwd: string): string {
-  // The program is node_modules/.bin/quorate, of a folder in npx's cache or of one where it was installed.
+  // The program is node_modules/.bin/quorate, either in npx's cache or in a project that installed it.
   const folder = path.resolve(program, '../../..');
   const manifest = path.join(folder, 'package.json');
   if (path.basename(path.dirname(folder)) !== '_npx' || !existsSync(manifest)) return 'quorate';

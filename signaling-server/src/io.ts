@@ -16,7 +16,10 @@ import { malformed, oversized } from './refuse.js';
 
 export type IoServer = Server<ClientToServerEvents, ServerToClientEvents, ServerEvents>;
 
-/** A tab that is refused for the crowd is told so; only a crowd beyond even that is turned away without a word. */
+/**
+ * Number of connections accepted beyond the limit so that their clients can receive a `too-many-connections`
+ * error. Further connections are rejected at the transport level.
+ */
 const connectionsSpare = 32;
 
 type Door = {
@@ -24,11 +27,17 @@ type Door = {
   readonly origins: readonly string[];
   readonly refusals: Refusals;
   readonly callerOf: (request: IncomingMessage) => Caller;
-  /** Whether a load balancer has to keep long polling with this server. */
+  /**
+   * Whether the server runs behind a load balancer, which needs a cookie to keep a long-polling session on
+   * one server.
+   */
   readonly isBalanced: boolean;
 };
 
-/** socket.io, which lets in only pages of the right origin and version, and only so many. */
+/**
+ * Creates the socket.io server, which checks each client's origin and protocol version and enforces the
+ * connection limit.
+ */
 export function createIo(
   http: HttpServer,
   { limits, origins, refusals, callerOf, isBalanced }: Door,
@@ -40,7 +49,7 @@ export function createIo(
     connectTimeout: 10_000,
     pingInterval: 10_000,
     pingTimeout: 8_000,
-    // Names the session where a balancer can read it (deploy/haproxy.cfg).
+    // The load balancer reads this cookie for session affinity (deploy/haproxy.cfg).
     cookie: isBalanced,
     ...(origins.length > 0 ? { cors: { origin: [...origins] } } : {}),
     allowRequest: (request, decide) => {
@@ -60,7 +69,7 @@ export function createIo(
   });
   const begun = new WeakSet<object>();
   io.use((socket, next) => {
-    // Limits count connections, and socket.io would open any number of sockets on one.
+    // The limits apply per connection, but socket.io allows any number of sockets on one connection.
     if (begun.has(socket.conn)) return void socket.conn.close(true);
     begun.add(socket.conn);
     const refusal =
@@ -69,7 +78,7 @@ export function createIo(
     refusals.note(callerOf(socket.request).address, { code: refusal.code, message: refusal.message });
     next(Object.assign(new Error(refusal.message), { data: refusal }));
   });
-  // By long polling, nobody but the response tells of a packet that was too large.
+  // With long polling, the 413 status is the only sign of an oversized packet.
   http.on('request', (request, response) => {
     response.once('finish', () => {
       if (response.statusCode === 413) refusals.note(callerOf(request).address, oversized);
@@ -78,13 +87,16 @@ export function createIo(
   return io;
 }
 
-/** engine.io still answers JSONP (`j`), by which any page could read its session's id without naming its origin. */
+/**
+ * Returns the request's origin, or `null` (the opaque origin) for JSONP requests. engine.io still supports
+ * JSONP (`j`), which would let any page read a session id without sending an Origin header.
+ */
 function originOf({ url = '', headers }: IncomingMessage): string | undefined {
   return new URLSearchParams(url.slice(url.indexOf('?') + 1)).has('j') ? 'null' : headers.origin;
 }
 
 function refuseCrowd(count: number, connectionsMax: number): Refusal | undefined {
   if (count <= connectionsMax) return undefined;
-  const message = 'This server has all the connections that it can hold. Try again later.';
+  const message = 'This server has reached its connection limit. Try again later.';
   return { code: 'too-many-connections', message, retryAfterMs: 10_000 };
 }

@@ -1,42 +1,63 @@
-/** The server's bounds; every one can be given to `createSignalingServer`. */
+/** The server's resource limits. Each one can be overridden in the options of `createSignalingServer`. */
 export type Limits = {
-  /** Rooms with members, at all servers together. All else is of one server. */
+  /** Maximum number of non-empty rooms in the whole server cluster. */
   readonly roomsMax: number;
-  /** Members of one room, watchers included. */
+  /** Maximum number of members in one room, including watchers. */
   readonly membersMax: number;
   readonly connectionsMax: number;
-  /** An empty room keeps its code for this long, so that a reload does not lose it. */
+  /**
+   * How long an empty room is kept, so that its last member can reload the page without losing the room code.
+   */
   readonly emptyRoomGraceMs: number;
-  /** Messages of one connection in each window; a refused one counts for eleven. */
+  /** Rate limit of one connection, in points per window. A message costs 1 point, or 11 if it is refused. */
   readonly messagePointsMax: number;
   readonly messageWindowMs: number;
-  /** Rooms opened and codes missed in each window, beyond which a connection is refused, and an IP address is slowed down. */
+  /**
+   * Maximum number of opened rooms and wrong room codes per window. Beyond the limit, a connection's attempts
+   * are refused and an IP address's attempts are delayed.
+   */
   readonly connectionAttemptsMax: number;
   readonly addressAttemptsMax: number;
   readonly attemptsWindowMs: number;
-  /** How long each attempt of such an address waits. A tab waits 8 seconds for its answer. */
+  /**
+   * Delay for each attempt from an IP address that is over its limit. It must stay below the client's request
+   * timeout of 8 seconds.
+   */
   readonly slowAttemptMs: number;
-  /** Refusals of one IP address that are logged as warnings in each window. */
+  /** Maximum number of refusals per IP address and window that are logged as warnings. */
   readonly refusalLinesMax: number;
   readonly refusalLinesWindowMs: number;
-  /** Bytes a second into the relay from one tab, one room and all rooms. Each packet counts for 2 KiB more than it has. */
+  /**
+   * Maximum relay rates in bytes per second, for one tab, one room and the whole server. Each packet counts
+   * as its size plus 2 KiB.
+   */
   readonly relayTabRateMax: number;
   readonly relayRoomRateMax: number;
   readonly relayRateMax: number;
-  /** What may wait for a member whose network stalls, and for all such, before signals are refused and packets dropped. */
+  /**
+   * Maximum number of bytes queued for one slow connection, and for all connections together. Beyond these
+   * limits, signals are refused and relay packets are dropped.
+   */
   readonly waitingBytesMax: number;
   readonly waitingBytesInAllMax: number;
-  /** One sender's share of what waits for a member: some windows of the relay. Without it one classmate could shut all others out. */
+  /**
+   * Maximum number of bytes from one sender that may be queued for one member, enough for a few relay
+   * windows. It prevents one sender from filling a member's whole queue.
+   */
   readonly waitingBytesOfOneMax: number;
-  /** TURN credentials make new links for so long; members get the next after a third of it. */
+  /**
+   * How long TURN credentials are valid for new links. Members receive fresh credentials after a third of
+   * this time.
+   */
   readonly turnCredentialsLifeMs: number;
 };
 
 const mebibyte = 1024 * 1024;
 
 /**
- * A voter whom all others of a room ask for a link at once answers each with a description and about ten candidates: 2,800
- * messages in the largest room that the wire can list (256). The defaults leave room for twice that.
+ * The default limits. When every other member requests a link at once, a voter sends each one a session
+ * description and about ten ICE candidates. That is 2,800 messages in the largest possible room (256
+ * members), and the message limit allows twice as many.
  */
 export const defaultLimits: Limits = {
   roomsMax: 5000,
@@ -60,14 +81,20 @@ export const defaultLimits: Limits = {
   turnCredentialsLifeMs: 3_600_000,
 };
 
-/** A connection that goes on at this many times its limit is dropped. */
+/** A connection is closed when it exceeds its message rate limit by this factor. */
 export const floodFactor = 5;
 
-/** The price of a refused message beyond its own point: it takes a tenth as many to be slowed down. */
+/**
+ * Extra rate-limit points charged for a refused message, so that a client that sends invalid messages is
+ * throttled about ten times sooner.
+ */
 export const refusalCost = 10;
 
-/** Messages that a connection without a seat may send before the first of them is answered. */
+/** Maximum number of unanswered messages on a connection that has not joined a room. */
 export const waitingMessagesMax = 32;
 
-/** Maximum total length of the signal data in those messages. */
+/**
+ * Maximum total length of the signal data in the unanswered messages of a connection that has not joined a
+ * room.
+ */
 export const waitingSignalsLengthMax = 128 * 1024;

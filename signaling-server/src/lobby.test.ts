@@ -17,7 +17,7 @@ import {
 const refusal = (code: string) => ({ ok: false, error: expect.objectContaining({ code }) });
 
 describe('rooms', () => {
-  it('a room is opened under a code that can be read aloud, and its opener is its first member', async () => {
+  it('opens a room with a pronounceable code and makes the opener its first member', async () => {
     const server = await startServer({ iceServers: [{ urls: 'stun:10.0.0.1:3478' }] });
     const tiger = await openTab(server, 'tiger');
     expect(await tiger.say('open', { name: '  Tiger ', nodeId: tiger.nodeId })).toEqual({
@@ -29,7 +29,7 @@ describe('rooms', () => {
     });
   });
 
-  it('whoever joins learns all members in the order of joining, and they learn of the newcomer', async () => {
+  it('sends a new member the member list in join order, and notifies the existing members', async () => {
     const server = await startServer();
     const { code, tabs } = await openRoom(server, 'ann', 'ben');
     const eve = await openTab(server, 'eve');
@@ -45,7 +45,7 @@ describe('rooms', () => {
     }
   });
 
-  it('TURN credentials reach the members untouched', async () => {
+  it('passes configured TURN credentials to members unchanged', async () => {
     const iceServers = [{ urls: ['turn:10.0.0.1'], username: '1999:ü', credential: ' a+/= ' }];
     const { tabs } = await openRoom(await startServer({ iceServers }), 'ann');
     await tabs[0]?.say('leave', {});
@@ -54,7 +54,7 @@ describe('rooms', () => {
     });
   });
 
-  it('a seat that was proved to be its node’s is taken over by nobody who does not prove the same', async () => {
+  it('lets a connection replace a verified member only with a valid proof of the same key', async () => {
     const server = await startServer();
     const { code } = await openRoom(server, 'ann');
     const keys = generateKeyPairSync('ed25519');
@@ -82,7 +82,7 @@ describe('rooms', () => {
     await eventually(() => expect(ben.socket.connected).toBe(false));
   });
 
-  it('members are told who left and who was merely disconnected', async () => {
+  it('reports whether a member left or was disconnected', async () => {
     const { tabs } = await openRoom(await startServer(), 'ann', 'ben', 'eve');
     const [ann, ben, eve] = tabs;
     expect(await ben?.say('leave', {})).toEqual({ ok: true });
@@ -91,7 +91,7 @@ describe('rooms', () => {
     await eventually(() => expect(ann?.left.at(-1)).toEqual({ nodeId: eve?.nodeId, reason: 'disconnected' }));
   });
 
-  it('the newest connection of a node id wins, the older is told and disconnected, and the order stays', async () => {
+  it('replaces the older connection of a node id with the newer one, and keeps the member order', async () => {
     const server = await startServer();
     const { code, tabs } = await openRoom(server, 'ann', 'ben');
     const [ann, ben] = tabs;
@@ -107,7 +107,7 @@ describe('rooms', () => {
     expect(ben?.left).toEqual([]);
   });
 
-  it('an empty room keeps its code for a moment, and is then forgotten', async () => {
+  it('keeps an empty room for the grace period and then deletes it', async () => {
     const server = await startServer({ limits: { emptyRoomGraceMs: 50 } });
     const { code, tabs } = await openRoom(server, 'ann');
     const [ann] = tabs;
@@ -123,7 +123,7 @@ describe('rooms', () => {
     );
   });
 
-  it('an unknown code is refused to a stranger, and learned from a member', async () => {
+  it('rejects an unknown room code unless a returning member recreates the room', async () => {
     const server = await startServer();
     const ann = await openTab(server, 'ann');
     const ben = await openTab(server, 'ben');
@@ -134,7 +134,7 @@ describe('rooms', () => {
     expect(await ben.say('join', { code, name: 'ben', nodeId: ben.nodeId })).toMatchObject({ ok: true });
   });
 
-  it('one connection sits in one room only', async () => {
+  it('allows a connection to be in only one room', async () => {
     const server = await startServer();
     const { code, tabs } = await openRoom(server, 'ann');
     const [ann] = tabs;
@@ -147,7 +147,7 @@ describe('rooms', () => {
 });
 
 describe('signals', () => {
-  it('passes a signal to its target alone, with the sender stamped by the server', async () => {
+  it('forwards a signal only to its recipient, and sets the sender on the server', async () => {
     const { tabs } = await openRoom(await startServer(), 'ann', 'ben', 'eve');
     const [ann, ben, eve] = tabs;
     const data = { type: 'offer', sdp: 'v=0', nested: [1, null, true] };
@@ -158,7 +158,7 @@ describe('signals', () => {
     expect(eve?.signals).toEqual([]);
   });
 
-  it('does not reach into another room, and tells the sender only', async () => {
+  it('rejects a signal to a member of another room and delivers nothing', async () => {
     const server = await startServer();
     const { tabs: here } = await openRoom(server, 'ann', 'ben');
     const { tabs: there } = await openRoom(server, 'eve');
@@ -171,7 +171,7 @@ describe('signals', () => {
     expect([eve?.signals, ben?.signals]).toEqual([[], []]);
   });
 
-  it('serves a signal sent right behind the join that it depends on', async () => {
+  it('handles a signal sent immediately after a join, without waiting for the join reply', async () => {
     const server = await startServer();
     const { code, tabs } = await openRoom(server, 'ann');
     const ben = await openTab(server, 'ben');
@@ -182,7 +182,7 @@ describe('signals', () => {
     expect(answers).toEqual([expect.objectContaining({ ok: true }), { ok: true }]);
   });
 
-  it('refuses a signal from whoever is in no room', async () => {
+  it('rejects a signal from a client that is not in a room', async () => {
     const server = await startServer();
     const { tabs } = await openRoom(server, 'ann');
     const stranger = await openTab(server, 'stranger');
@@ -191,7 +191,7 @@ describe('signals', () => {
   });
 });
 
-describe('bad input is a clear error to its sender, and disturbs nobody else', () => {
+describe('invalid requests', () => {
   const deep = (levels: number): unknown => (levels === 0 ? 'core' : [deep(levels - 1)]);
   const join = (change: object) => ({
     code: 'maple-otter-42',
@@ -206,18 +206,18 @@ describe('bad input is a clear error to its sender, and disturbs nobody else', (
     ['an overlong name', 'join', join({ name: 'x'.repeat(33) }), 'bad-name', 'too long'],
     ['a name with control characters', 'join', join({ name: 'e\u202eve' }), 'bad-name', 'control characters'],
     ['a missing name', 'open', { nodeId: nodeIdOf('eve') }, 'bad-name', 'name'],
-    ['a code that is none', 'join', join({ code: 'maple' }), 'bad-code', 'maple-otter-42'],
+    ['a malformed room code', 'join', join({ code: 'maple' }), 'bad-code', 'maple-otter-42'],
     ['a bad node id', 'join', join({ nodeId: 'Eve' }), 'bad-message', 'nodeId must be 16 to 64'],
     ['a negative generation', 'signal', signal({ generation: -1 }), 'bad-message', 'generation'],
-    ['a broken generation', 'signal', signal({ generation: 1.5 }), 'bad-message', 'whole number'],
+    ['a fractional generation', 'signal', signal({ generation: 1.5 }), 'bad-message', 'whole number'],
     ['a signal without data', 'signal', signal({ data: undefined }), 'bad-message', 'data'],
     ['a signal nested too deeply', 'signal', signal({ data: deep(3000) }), 'bad-message', 'plain JSON'],
     ['a binary signal', 'signal', signal({ data: Buffer.from('binary') }), 'bad-message', 'plain JSON'],
     ['an oversized signal', 'signal', signal({ data: 'é'.repeat(25_000) }), 'bad-message', 'too large'],
     ['text instead of an object', 'open', 'open sesame', 'bad-message', 'must have the fields'],
-    ['an unknown message', 'shout', {}, 'bad-message', 'no such message'],
-    ['a name of the language', '__proto__', {}, 'bad-message', 'no such message'],
-  ])('%s', async (_what, event, payload, code, hint) => {
+    ['an unknown message', 'shout', {}, 'bad-message', 'Unknown message type'],
+    ['the event name __proto__', '__proto__', {}, 'bad-message', 'Unknown message type'],
+  ])('rejects %s with a clear error, without affecting other members', async (_what, event, payload, code, hint) => {
     const server = await startServer();
     const { tabs } = await openRoom(server, 'ann', 'ben');
     const [ann, ben] = tabs;
@@ -232,14 +232,14 @@ describe('bad input is a clear error to its sender, and disturbs nobody else', (
     expect([ben?.refused, ben?.left]).toEqual([[], []]);
   });
 
-  it('without an acknowledgement callback the refusal comes as an event of its own', async () => {
+  it('emits a "refused" event if the request has no acknowledgement callback', async () => {
     const { tabs } = await openRoom(await startServer(), 'ann');
     const [ann] = tabs;
     ann?.socket.emit('signal', { to: nodeIdOf('nobody'), generation: 1, data: {} }, undefined as never);
     await eventually(() => expect(ann?.refused).toMatchObject([{ code: 'unknown-member' }]));
   });
 
-  it('a packet above the limit ends the connection of its sender alone', async () => {
+  it('closes only the sender’s connection when a packet exceeds the size limit', async () => {
     const { tabs } = await openRoom(await startServer(), 'ann', 'ben', 'eve');
     const [ann, ben, eve] = tabs;
     const oversized = { to: ben?.nodeId, generation: 1, data: 'x'.repeat(signalingLimits.packetBytesMax) };
@@ -248,7 +248,7 @@ describe('bad input is a clear error to its sender, and disturbs nobody else', (
     expect(await ben?.say('signal', { to: eve?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
   });
 
-  it('another version of the protocol is refused in the handshake', async () => {
+  it('rejects a handshake with a different protocol version', async () => {
     const server = await startServer();
     for (const auth of [{ version: 2 }, {}]) {
       const error = await connected(createSocket(server.url, auth)).catch((reason: unknown) => reason);
@@ -261,7 +261,7 @@ describe('bad input is a clear error to its sender, and disturbs nobody else', (
 });
 
 describe('limits', () => {
-  it('a hundred tabs behind one address join at once, and one of them can answer all others at once', async () => {
+  it('lets 100 tabs join at once from one IP address, and lets one of them signal all the others', async () => {
     const server = await startServer();
     const { code, tabs } = await openRoom(server, 'ann');
     const [ann] = tabs;
@@ -271,7 +271,7 @@ describe('limits', () => {
     );
     expect(answers.filter((answer) => !(answer as { ok: boolean }).ok)).toEqual([]);
     await eventually(() => expect(ann?.joined).toHaveLength(99));
-    // A description and ten candidates each.
+    // One session description and ten ICE candidates per peer.
     const signals = others.flatMap(({ nodeId }) => Array.from({ length: 11 }, () => nodeId));
     const passed = await Promise.all(
       signals.map((to) => ann?.say('signal', { to, generation: 1, data: 'a candidate' })),
@@ -282,7 +282,7 @@ describe('limits', () => {
     );
   });
 
-  it('a full room is closed to strangers, not to its members', async () => {
+  it('rejects new members when the room is full, but lets existing members rejoin', async () => {
     const server = await startServer({ limits: { membersMax: 2 } });
     const { code, tabs } = await openRoom(server, 'ann', 'ben');
     const eve = await openTab(server, 'eve');
@@ -292,7 +292,7 @@ describe('limits', () => {
     expect(tabs[0]?.refused).toEqual([]);
   });
 
-  it('there are only so many rooms', async () => {
+  it('rejects new rooms at the room limit', async () => {
     const server = await startServer({ limits: { roomsMax: 1 } });
     await openRoom(server, 'ann');
     const ben = await openTab(server, 'ben');
@@ -302,14 +302,14 @@ describe('limits', () => {
     expect(await ben.say('join', known)).toEqual(refusal('too-many-rooms'));
   });
 
-  it('there are only so many connections', async () => {
+  it('rejects new connections at the connection limit', async () => {
     const server = await startServer({ limits: { connectionsMax: 1 } });
     await openTab(server, 'ann');
     const error = await connected(createSocket(server.url)).catch((reason: unknown) => reason);
     expect(error).toMatchObject({ data: { code: 'too-many-connections' } });
   });
 
-  it('a connection that says too much is slowed down, and then dropped, while others are served', async () => {
+  it('rate-limits and then disconnects a flooding client while serving other clients', async () => {
     const server = await startServer({ limits: { messagePointsMax: 20, messageWindowMs: 60_000 } });
     const { tabs } = await openRoom(server, 'ann', 'ben');
     const [ann, ben] = tabs;
@@ -330,7 +330,7 @@ describe('limits', () => {
     expect(ben?.socket.connected).toBe(true);
   });
 
-  it('an empty room gives way to a new one', async () => {
+  it('evicts an empty room to create a new one at the room limit', async () => {
     const server = await startServer({ limits: { roomsMax: 1 } });
     const { tabs } = await openRoom(server, 'ann');
     await tabs[0]?.say('leave', {});

@@ -18,16 +18,16 @@ import { membersOf, type Rooms } from './rooms/rooms.js';
 import { isOwnSeat } from './rooms/seat-proof.js';
 import type { Visitor } from './visitor.js';
 
-const secondRoom = refuse('already-in-room', 'You are in a room already. Leave it first.');
-const unknownRoom = refuse('unknown-room', 'There is no room under this code. Check it and try again.');
-const unsure = refuse('internal', "The servers can't reach each other. Try again in a moment.", 1000);
+const secondRoom = refuse('already-in-room', 'You are already in a room. Leave it first.');
+const unknownRoom = refuse('unknown-room', 'There is no room with this code. Check the code and try again.');
+const unsure = refuse('internal', 'The servers cannot reach each other. Try again in a moment.', 1000);
 const tooManyRooms = refuse(
   'too-many-rooms',
-  'This server has all the rooms that it can hold. Try again later.',
+  'This server has reached its room limit. Try again later.',
   60_000,
 );
 
-/** Decides who gets a seat in which room, and tells the other servers. */
+/** Handles requests to open, join and leave rooms, and announces membership changes to the other servers. */
 export class Lobby {
   readonly attempts: Attempts;
 
@@ -53,13 +53,13 @@ export class Lobby {
     const { place } = visitor;
     if (place && (place.room.code !== code || place.nodeId !== nodeId)) return secondRoom;
     const room = this.rooms.find(code);
-    // Who knows both a code and an id that sits there is not guessing.
+    // A client that knows both the room code and a member's node id is not guessing codes.
     const refused = room?.seats.has(nodeId)
       ? undefined
       : await this.attempts.admit(visitor, room !== undefined);
     if (refused) return refused;
     if (!known && !this.rooms.find(code)) {
-      // Another server may have opened it just now.
+      // Another server may have just opened the room.
       const isSure = await this.campus.catchUp();
       if (!this.rooms.find(code)) return isSure ? unknownRoom : unsure;
     }
@@ -75,22 +75,23 @@ export class Lobby {
   }
 
   #enter(visitor: Visitor, code: string, member: Member, proof: SeatProof | undefined): RoomAnswer {
-    // A connection that broke while it waited must not take a seat that nobody will free.
+    // If the connection closed while the request was delayed, its membership would never be removed.
     if (!visitor.socket.connected) return notInRoom;
     const seats = this.rooms.find(code)?.seats;
     const held = seats?.get(member.nodeId);
     if (!seats?.size && this.rooms.isFull) return tooManyRooms;
     if (seats && !held && seats.size >= this.limits.membersMax)
-      return refuse('room-full', `The room has all ${this.limits.membersMax} members that it can hold.`);
+      return refuse('room-full', `The room is full (${this.limits.membersMax} members).`);
     const isProven = isOwnSeat(member.nodeId, proof, visitor.socket.id);
     if (held?.claim.isProven && !isProven && held.at !== visitor)
-      return refuse('not-your-seat', 'Another tab has this seat, and has proved that it is this node.');
+      return refuse('not-your-seat', 'Another tab has already joined as this node and has proved its identity.');
 
     const claim = this.rooms.claim(code, member, isProven);
     const room = this.rooms.sit(claim, visitor);
     this.campus.tell({ kind: 'sat', claim });
     this.log.info({ socket: visitor.socket.id, members: room.seats.size }, 'member joined');
-    // Two servers may each give away the last seat, and no tab reads a longer list.
+    // Two servers can admit the last member concurrently, and clients reject a member list that exceeds the
+    // protocol's limit.
     const members = membersOf(room).slice(-signalingLimits.membersMax);
     const iceServers = this.ice.serversFor(visitor, code, member.nodeId);
     return { ok: true, code, members, iceServers, relay: this.hasRelay };

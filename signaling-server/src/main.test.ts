@@ -17,7 +17,7 @@ import { connected, createSocket, eventually, iceServersAt, startServer } from '
 const workspace = fileURLToPath(new URL('..', import.meta.url));
 const main = path.join(workspace, 'dist/src/main.js');
 
-/** The command as a process of its own, with all that it has printed so far. */
+/** Starts the server CLI as a child process and collects its output. */
 function run(...args: string[]) {
   const child = spawn(process.execPath, [main, ...args], {
     env: { ...process.env, npm_lifecycle_event: 'start' },
@@ -56,7 +56,7 @@ beforeAll(async () => {
 }, 120_000);
 
 it.each(['SIGINT', 'SIGTERM'] as const)(
-  '%s ends it with exit code 0, though a tab is connected',
+  'exits with code 0 on %s while a client is connected',
   async (signal) => {
     const { child, printed, ended, url } = await start();
     const socket = createSocket(url);
@@ -67,7 +67,7 @@ it.each(['SIGINT', 'SIGTERM'] as const)(
   },
 );
 
-it('stopped with --drain, it is not ready, and all else goes on until a second signal', async () => {
+it('with --drain, fails /readyz after SIGTERM but keeps serving until a second signal', async () => {
   const { child, ended, url } = await start('--drain', '3600');
   expect((await fetch(`${url}/readyz`)).status).toBe(200);
   const socket = createSocket(url);
@@ -113,7 +113,7 @@ it('prints the LAN address and its QR code', async () => {
     expect(running.printed.stdout).toMatch(/[█▀▄]{8}/);
 });
 
-it('with --https the banner has https:// addresses, and says what to do about the warning', async () => {
+it('with --https, prints https:// addresses and explains the certificate warning', async () => {
   const home = await mkdtemp(path.join(tmpdir(), 'quorate-home-'));
   onTestFinished(() => rm(home, { recursive: true }));
   vi.stubEnv('HOME', home).stubEnv('USERPROFILE', home);
@@ -126,13 +126,13 @@ it('with --https the banner has https:// addresses, and says what to do about th
   expect(printed.stdout).not.toContain('http://');
 });
 
-it('a certificate that is not there is one line that names its option', async () => {
+it('reports a missing certificate file in one line that names the option', async () => {
   const { printed, ended } = run('--port', '0', '--cert', '/nowhere.pem', '--key', '/nowhere.key');
   expect(await ended).toEqual({ code: 1, signal: null });
-  expect(printed.stderr).toMatch(/^The server could not start: --cert \/nowhere.pem can't be read.*\n$/);
+  expect(printed.stderr).toMatch(/^The server could not start: --cert \/nowhere.pem cannot be read.*\n$/);
 });
 
-it('a taken port is one line that names another', async () => {
+it('suggests another port when the port is in use', async () => {
   const { port } = await startServer();
   const { printed, ended } = run('--port', String(port), '--host', '127.0.0.1');
   expect(await ended).toEqual({ code: 1, signal: null });
@@ -142,7 +142,7 @@ it('a taken port is one line that names another', async () => {
   });
 });
 
-it('what is refused is logged as it is started, with why and not with who', async () => {
+it('logs refusal codes by default, without addresses, names, room codes or node ids', async () => {
   const { url, printed } = await start();
   const socket = createSocket(url);
   await connected(socket);
@@ -159,7 +159,7 @@ it('what is refused is logged as it is started, with why and not with who', asyn
 });
 
 it.each(['websocket', 'polling'])(
-  'a packet that is too large is logged as it is started, by %s too',
+  'logs an oversized packet by default over %s',
   async (transport) => {
     const { url, printed } = await start();
     const socket: Socket = io(url, {
@@ -193,7 +193,7 @@ it.each([
   [['--log-level', 'loud'], 'Allowed choices'],
   [['--prot', '3000'], "unknown option '--prot'"],
   [['serve'], 'too many arguments'],
-])('%j is refused in one clear line', (args, hint) => {
+])('rejects the arguments %j with a one-line error', (args, hint) => {
   let printed = '';
   const writeErr = (text: string): void => {
     printed += text;
@@ -204,20 +204,20 @@ it.each([
   expect(printed).toMatch(/^[^\n]+\n$/);
 });
 
-it('a command line that is refused starts nothing', async () => {
+it('does not start the server if an argument is invalid', async () => {
   const { printed, ended } = run('--port', 'x');
   expect((await ended).code).toBe(1);
   expect(printed.stdout).toBe('');
   expect(printed.stderr).toContain('A port is a whole number');
 });
 
-it('ICE servers come as JSON, as a list, or as repeated addresses', async () => {
+it('accepts repeated --ice options as URLs or JSON', async () => {
   const turn = { urls: 'turn:10.0.0.2', username: 'u', credential: 'c' };
   const { url } = await start('--ice', 'stun:10.0.0.1', '--ice', JSON.stringify([turn]));
   expect(await iceServersAt(url)).toEqual([{ urls: 'stun:10.0.0.1' }, turn]);
 });
 
-it('--turn takes its secret from the environment, and says so where there is none', async () => {
+it('reads the --turn secret from the environment, and fails if it is missing', async () => {
   onTestFinished(() => void vi.unstubAllEnvs());
   vi.stubEnv('QUORATE_TURN_SECRET', undefined);
   const { printed, ended } = run('--port', '0', '--turn', 'turn.school.example');
@@ -228,7 +228,7 @@ it('--turn takes its secret from the environment, and says so where there is non
   expect(await iceServersAt(url)).toMatchObject([{ urls: ['turn:10.0.0.2'], username: expect.any(String) }]);
 });
 
-it('--help names every option', async () => {
+it('--help lists every option', async () => {
   const { printed, ended } = run('--help');
   expect((await ended).code).toBe(0);
   expect(printed.stdout).toContain('Usage: npm start -- [options]');

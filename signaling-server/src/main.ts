@@ -15,15 +15,15 @@ import { createSignalingServer } from './server.js';
 
 const typed = invocation(process.argv[1] ?? '', process.env, process.cwd());
 
-/** One line that says what to do about a failed listen. */
+/** Returns a one-line message that explains a startup error and suggests a fix. */
 function explain(error: unknown, { port, host, stun }: CliOptions): string {
   const code = error instanceof Error && 'code' in error ? error.code : undefined;
   const isStun = error instanceof Error && 'syscall' in error && error.syscall === 'bind';
   if (isStun && (code === 'EADDRINUSE' || code === 'EACCES'))
-    return `UDP port ${stun} can't be used. Leave --stun out, and a free one is taken.`;
+    return `UDP port ${stun} cannot be used. Omit --stun to use a free port.`;
   if (code === 'EADDRINUSE')
     return `Port ${port} is taken. Try: ${typed} --port ${port < 65_535 ? port + 1 : 3000}`;
-  if (code === 'EACCES') return `Port ${port} needs special rights. Try: ${typed} --port 3000`;
+  if (code === 'EACCES') return `Port ${port} requires elevated privileges. Try: ${typed} --port 3000`;
   if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND' || code === 'EAI_AGAIN') {
     return `This machine has no address ${host}. Try: ${typed} --host 0.0.0.0`;
   }
@@ -36,12 +36,13 @@ function certificateOf({ https, cert, key }: CliOptions): Certificate | undefine
 }
 
 async function main(): Promise<void> {
-  // From dist/src/main.js up to the root of the repository.
+  // The path is relative to dist/src/main.js.
   const staticDefault = fileURLToPath(new URL('../../../client/dist', import.meta.url));
   const options: CliOptions = createCommand(staticDefault).name(typed).parse().opts();
-  // Logs go to stderr, so that the addresses on stdout can be read by scripts; for eyes, they are made readable.
+  // Logs go to stderr so that scripts can read the addresses from stdout. They are pretty-printed on a
+  // terminal.
   const stream = process.stderr.isTTY ? pretty({ destination: 2, sync: true }) : pino.destination(2);
-  // Without `base`, each line would name this machine, which is often called after its owner.
+  // By default, pino adds the hostname to every line, and a hostname often contains its owner's name.
   const logger = pino({ level: options.logLevel, base: null }, stream);
   try {
     const certificate = certificateOf(options);
@@ -68,13 +69,13 @@ async function main(): Promise<void> {
       server.close().then(
         () => process.exit(0),
         (error: unknown) => {
-          logger.error({ err: error }, 'could not close');
+          logger.error({ err: error }, 'could not shut down cleanly');
           process.exit(1);
         },
       );
     };
     const stop = () => {
-      // A second Ctrl-C ends at once, by the system's own handling.
+      // With the handlers removed, a second Ctrl-C terminates the process immediately.
       process.off('SIGINT', stop).off('SIGTERM', stop);
       server.drain();
       setTimeout(close, options.drain * 1000);

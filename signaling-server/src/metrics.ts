@@ -17,7 +17,10 @@ type Parts = {
   readonly refusals: Refusals;
 };
 
-/** A count, or counts by reason. As Prometheus has it, what ends in `_total` only grows. */
+/**
+ * Formats one metric, either a single value or one value per `reason` label. By Prometheus convention, a name
+ * ending in `_total` is a counter.
+ */
 function metric(name: string, help: string, value: number | ReadonlyMap<string, number>): string[] {
   return [
     `# HELP ${name} ${help}`,
@@ -28,27 +31,30 @@ function metric(name: string, help: string, value: number | ReadonlyMap<string, 
   ];
 }
 
-/** What Prometheus reads, in its text format: counts alone, nothing that tells who is here. */
+/**
+ * Returns the server's metrics in the Prometheus text format. They contain only counts and nothing that
+ * identifies a user.
+ */
 export function metricsOf({ io, rooms, campus, lobby, post, backlog, refusals }: Parts): string {
   const { relay } = post;
   const { user, system } = process.cpuUsage();
   return [
-    ...metric('quorate_rooms', 'Rooms at all servers, those included that emptied just now.', rooms.size),
-    ...metric('quorate_members', 'Tabs that sit in a room at this server.', rooms.ownClaims().length),
+    ...metric('quorate_rooms', 'Rooms in the server cluster, including recently emptied rooms.', rooms.size),
+    ...metric('quorate_members', 'Room members connected to this server.', rooms.ownClaims().length),
     ...metric('quorate_connections', 'Connections to this server.', io.engine.clientsCount),
-    ...metric('quorate_servers', 'Servers that this one hears from, itself included.', campus.serverCount),
-    ...metric('quorate_redis_down', '1 while Redis is out of reach.', Number(campus.isCutOff)),
-    ...metric('quorate_signals_relayed_total', 'Signals passed on.', post.signalsRelayed),
-    ...metric('quorate_refusals_total', 'What was refused, by reason.', refusals.counts),
+    ...metric('quorate_servers', 'Reachable servers in the cluster, including this one.', campus.serverCount),
+    ...metric('quorate_redis_down', '1 while Redis is unreachable.', Number(campus.isCutOff)),
+    ...metric('quorate_signals_relayed_total', 'Signals forwarded.', post.signalsRelayed),
+    ...metric('quorate_refusals_total', 'Refused requests, by reason.', refusals.counts),
     ...metric(
       'quorate_attempts_slowed_total',
-      'Attempts that waited for their address.',
+      'Open and join attempts delayed by the per-address limit.',
       lobby.attempts.slowed,
     ),
-    ...metric('quorate_relay_packets_total', 'Packets passed on.', relay.passed.packets),
-    ...metric('quorate_relay_bytes_total', 'Bytes of those packets.', relay.passed.bytes),
-    ...metric('quorate_relay_dropped_total', 'Packets dropped, by reason.', relay.dropped),
-    ...metric('quorate_waiting_bytes', 'What waits for slow networks.', backlog.bytes),
+    ...metric('quorate_relay_packets_total', 'Relay packets forwarded.', relay.passed.packets),
+    ...metric('quorate_relay_bytes_total', 'Bytes of relay packets forwarded.', relay.passed.bytes),
+    ...metric('quorate_relay_dropped_total', 'Relay packets dropped, by reason.', relay.dropped),
+    ...metric('quorate_waiting_bytes', 'Bytes queued for sending to clients.', backlog.bytes),
     ...metric('process_cpu_seconds_total', 'User and system CPU time.', (user + system) / 1e6),
     ...metric('process_resident_memory_bytes', 'Resident memory size in bytes.', process.memoryUsage.rss()),
   ].join('\n');

@@ -42,7 +42,7 @@ function parsePort(text: string): number {
 }
 
 function parseSeconds(text: string): number {
-  if (!/^\d{1,5}$/.test(text)) throw new InvalidArgumentError('This takes whole seconds, from 0 to 99999.');
+  if (!/^\d{1,5}$/.test(text)) throw new InvalidArgumentError('Expected whole seconds, from 0 to 99999.');
   return Number(text);
 }
 
@@ -62,7 +62,7 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new InvalidArgumentError('It looks like JSON, but is not. Put it in single quotes on a shell.');
+    throw new InvalidArgumentError('The value looks like JSON but cannot be parsed. In a shell, put it in single quotes.');
   }
 }
 
@@ -72,11 +72,14 @@ function parsed<Schema extends v.GenericSchema>(
   whole: string,
 ): v.InferOutput<Schema> {
   const result = v.safeParse(schema, value, { abortEarly: true });
-  if (!result.success) throw new InvalidArgumentError(`Here, ${describeIssues(result.issues, whole)}.`);
+  if (!result.success) throw new InvalidArgumentError(`Invalid value: ${describeIssues(result.issues, whole)}.`);
   return result.output;
 }
 
-/** `--ice`: the JSON of one server or of a list, or the plain address of a STUN server; may be repeated. */
+/**
+ * Parses one `--ice` value and appends it to the previous ones. The value is a STUN URL, or JSON for one ICE
+ * server or a list of them.
+ */
 function parseIce(text: string, previous: readonly IceServer[]): readonly IceServer[] {
   const value = /^\s*[[{]/.test(text) ? parseJson(text) : { urls: text };
   const added = [value].flat().map((entry) => parsed(IceServerSchema, entry, 'the ICE server'));
@@ -87,11 +90,11 @@ function parseTurn(text: string, previous: readonly string[]): readonly string[]
   const urls = turnUrlsOf(text);
   if (urls === undefined)
     throw new InvalidArgumentError(
-      'It looks like turn.school.example, or like turns:turn.school.example:5349.',
+      'A TURN address looks like turn.school.example or turns:turn.school.example:5349.',
     );
   if (previous.length + urls.length > signalingLimits.iceServersMax)
     throw new InvalidArgumentError(
-      `Take at most ${signalingLimits.iceServersMax} addresses; a host has three.`,
+      `At most ${signalingLimits.iceServersMax} TURN addresses are allowed; a bare hostname counts as three.`,
     );
   return [...previous, ...urls];
 }
@@ -108,7 +111,7 @@ function parseProxy(text: string, previous: readonly string[]): readonly string[
   try {
     trustProxies([text]);
   } catch {
-    throw new InvalidArgumentError('It looks like 10.0.0.5 or 10.0.0.0/8, or is loopback or uniquelocal.');
+    throw new InvalidArgumentError('Expected an address (10.0.0.5), a network (10.0.0.0/8), loopback or uniquelocal.');
   }
   return [...previous, text];
 }
@@ -118,15 +121,15 @@ function addIceOptions(command: Command): Command {
     .addOption(
       new Option(
         '--ice <server>',
-        'ICE server, as stun:HOST:PORT or as JSON {"urls":..., "username":..., "credential":...} or a list of such; may be repeated',
+        'ICE server, as stun:HOST:PORT or as JSON (one {"urls":..., "username":..., "credential":...} object or an array); may be repeated',
       )
         .argParser(parseIce)
-        .default([], 'none: a LAN needs none'),
+        .default([], 'none, which is enough on a LAN'),
     )
     .addOption(
       new Option(
         '--turn <host>',
-        `your coturn, at UDP 3478 and at TCP and TLS 443, or one turn: or turns: address of it; may be repeated. Its secret is read from ${secretVariable}`,
+        `hostname of your coturn server (UDP 3478, TCP and TLS 443), or a single turn: or turns: URL; may be repeated. The shared secret is read from ${secretVariable}`,
       )
         .argParser(parseTurn)
         .default([], 'none'),
@@ -134,10 +137,10 @@ function addIceOptions(command: Command): Command {
     .addOption(
       new Option(
         '--stun <port>',
-        'UDP port at which tabs ask for their own address, or off; much school Wi-Fi lets them find each other by no other way',
+        'UDP port of the built-in STUN server, or off; on many school networks, tabs need it to connect directly',
       )
         .argParser(parseStun)
-        .default(undefined, 'the number of --port, or a free one if that is taken'),
+        .default(undefined, 'same as --port, or a free port if that is in use'),
     );
 }
 
@@ -146,18 +149,18 @@ function addHttpsOptions(command: Command): Command {
     .addOption(
       new Option(
         '--https',
-        'serve HTTPS, so that phones keep their screens on; the certificate is made once and kept in ~/.quorate, and each browser warns of it first',
+        'serve HTTPS with a self-signed certificate stored in ~/.quorate, so that phones keep their screens on; each browser shows a warning first',
       )
         .conflicts(['cert', 'key'])
         .default(false),
     )
     .addOption(
-      new Option('--cert <file>', 'serve HTTPS with this certificate (PEM), its issuers after it').default(
+      new Option('--cert <file>', 'serve HTTPS with this certificate chain (PEM, server certificate first)').default(
         undefined,
         'none: plain HTTP',
       ),
     )
-    .addOption(new Option('--key <file>', 'the private key of --cert (PEM)'));
+    .addOption(new Option('--key <file>', 'private key for --cert (PEM)'));
 }
 
 function addCampusOptions(command: Command): Command {
@@ -165,13 +168,13 @@ function addCampusOptions(command: Command): Command {
     .addOption(
       new Option(
         '--redis <url>',
-        'share rooms with all servers that have this Redis, as redis://[:PASSWORD@]HOST[:PORT] or rediss://...',
+        'share rooms with all servers that use this Redis, given as redis://[:PASSWORD@]HOST[:PORT] or rediss://...',
       ).env('QUORATE_REDIS'),
     )
     .addOption(
       new Option(
         '--trust-proxy <address>',
-        'believe X-Forwarded-For and X-Forwarded-Host from this address or network (10.0.0.0/8, loopback, uniquelocal); may be repeated',
+        'trust X-Forwarded-For and X-Forwarded-Host from this address or network (10.0.0.0/8, loopback, uniquelocal); may be repeated',
       )
         .argParser(parseProxy)
         .default([], 'none'),
@@ -179,57 +182,60 @@ function addCampusOptions(command: Command): Command {
     .addOption(
       new Option(
         '--drain <seconds>',
-        'when it is stopped, go on for so long while /readyz fails, so that a load balancer sends new tabs elsewhere',
+        'on shutdown, keep serving for this long while /readyz fails, so that a load balancer sends new clients elsewhere',
       )
         .argParser(parseSeconds)
         .default(0),
     )
     .addOption(
-      new Option('--log-level <level>', 'what to log, on stderr').choices(logLevels).default('warn'),
+      new Option('--log-level <level>', 'log level; logs go to stderr').choices(logLevels).default('warn'),
     );
 }
 
-/** The command line. Errors and --help end in commander's own exit, after one line on stderr. */
+/**
+ * Creates the command-line parser. On an invalid argument it prints one line to stderr and exits; it also
+ * exits after `--help`.
+ */
 export function createCommand(staticDefault: string): Command {
   const command = new Command()
-    .description('Serves Quorate: the page, and the place where its tabs meet.')
+    .description('Serves the Quorate web app and runs the signaling server that connects its tabs.')
     .addOption(
-      new Option('-p, --port <number>', 'port to listen on; 0 takes any free one')
+      new Option('-p, --port <number>', 'port to listen on; 0 picks a free port')
         .argParser(parsePort)
         .default(3000),
     )
     .addOption(
-      new Option('--host <address>', 'address to listen on; 127.0.0.1 keeps it to this machine').default(
+      new Option('--host <address>', 'address to listen on; 127.0.0.1 accepts local connections only').default(
         '0.0.0.0',
       ),
     )
     .addOption(
-      new Option('--members <number>', 'tabs that one room can hold, those that only watch included')
+      new Option('--members <number>', 'maximum number of tabs in a room, including watchers')
         .argParser(parseMembers)
         .default(defaultLimits.membersMax),
     )
     .addOption(
-      new Option('--relay <state>', "pass on, encrypted, what tabs say that can't reach each other")
+      new Option('--relay <state>', 'relay encrypted packets between tabs that cannot connect directly')
         .choices(['on', 'off'])
         .default('on'),
     )
     .addOption(
       new Option(
         '--origin <origin>',
-        'also accept pages from this origin, such as a static copy; may be repeated',
+        'also accept pages from this origin, such as a statically hosted client; may be repeated',
       )
         .argParser(parseOriginOption)
-        .default([], "the server's own"),
+        .default([], "only the server's own origin"),
     )
     .addOption(
-      new Option('--static <dir>', 'folder of the built client').default(
+      new Option('--static <dir>', 'directory of the built client').default(
         staticDefault,
-        'the one that comes with it',
+        'the bundled client',
       ),
     )
     .addHelpText(
       'after',
-      '\nFor those who run it for a campus: /healthz (it runs), /readyz (send it new tabs), /metrics (for Prometheus).',
+      '\nEndpoints for operators: /healthz (liveness), /readyz (readiness), /metrics (Prometheus).',
     )
     .allowExcessArguments(false)
     .showSuggestionAfterError(false)

@@ -11,7 +11,7 @@ const clientDir = fileURLToPath(new URL('../../client/check', import.meta.url));
 const allowOrigin = 'access-control-allow-origin';
 
 it.each(['http://192.168.1.20:3000', 'http://localhost:1', 'http://[fd00::1]', 'http://adas-mac.local'])(
-  'rejects a page from %s, although it is in the local network',
+  'rejects a page from %s, although the origin is on the local network',
   async (origin) => {
     const { url } = await startServer();
     await expect(connected(createSocket(url, undefined, origin))).rejects.toThrow();
@@ -30,7 +30,7 @@ it.each(['/config.json', polling])('shares %s with an origin that --origin names
   expect([response.status, response.headers.get(allowOrigin)]).toEqual([200, origin]);
 });
 
-it('allows its pages to connect only to their own origin', async () => {
+it('sends a Content-Security-Policy that restricts connections to its own origin', async () => {
   const { headers } = await fetch((await startServer()).url);
   expect(headers.get('content-security-policy')?.split('; ')).toContain("connect-src 'self'");
 });

@@ -5,7 +5,10 @@ import { notInRoom, refuse } from './refuse.js';
 import type { Rooms, Seat } from './rooms/rooms.js';
 import type { Visitor } from './visitor.js';
 
-/** Carries signals and the relay's packets from one member of a room to another, at whichever server that one sits. */
+/**
+ * Routes signals and relay packets between the members of a room, including members connected to other
+ * servers.
+ */
 export class Post {
   #signalsRelayed = 0;
 
@@ -25,14 +28,14 @@ export class Post {
     if (!place) return notInRoom;
     const at = place.room.seats.get(to)?.at;
     if (at === undefined || at === visitor)
-      return refuse('unknown-member', 'The room has no such other member. It may have left just now.');
+      return refuse('unknown-member', 'The recipient is not another member of this room. It may have just left.');
     if (this.#isBusy(at, place.nodeId))
-      return refuse('member-busy', "This member's network does not keep up. Try again in a moment.", 1000);
+      return refuse('member-busy', "The recipient's connection is congested. Try again in a moment.", 1000);
     this.#send(at, { kind: 'signal', code: place.room.code, from: place.nodeId, to, generation, json });
     return { ok: true };
   }
 
-  /** Passes a packet on, or answers why not. */
+  /** Forwards a relay packet. Returns the reason if the packet was dropped, and otherwise undefined. */
   forward(visitor: Visitor, to: string, packet: Uint8Array, nowMs: number): Drop | undefined {
     if (!this.relay.isOn) return 'off';
     const { place } = visitor;
@@ -44,7 +47,10 @@ export class Post {
     return undefined;
   }
 
-  /** Takes mail from another server, unless its sender has moved since: it would come after what was sent from the new seat. */
+  /**
+   * Delivers a message that another server has forwarded. The message is dropped if its sender has since
+   * moved to a different server, because it could arrive after the sender's newer messages.
+   */
   receive(mail: Mail, server: string): void {
     const seats = this.rooms.find(mail.code)?.seats;
     const at = seats?.get(mail.from)?.at === server ? seats.get(mail.to)?.at : undefined;

@@ -2,32 +2,36 @@ import type { IncomingMessage } from 'node:http';
 import { isIPv6 } from 'node:net';
 import proxyAddr from 'proxy-addr';
 
-/** Who asks, and by which name they know this server. */
+/** The client address of a request and the host that it asked for, taking trusted proxies into account. */
 export type Caller = {
-  /** What limits count by. */
+  /** The key for per-address rate limits: an IPv4 address or an IPv6 /64 prefix. */
   readonly address: string;
   readonly host: string | undefined;
   readonly isProxied: boolean;
 };
 
-/** One machine can take any address of its /64 network. */
+/**
+ * Returns the /64 prefix of an IPv6 address, because one machine can use any address in its /64. Returns
+ * other addresses unchanged.
+ */
 function networkOf(address: string): string {
   if (!isIPv6(address) || address.includes('.')) return address;
-  // A zone may hold colons of its own.
+  // A zone id can contain colons.
   const [bare = ''] = address.split('%');
   const [head = [], tail = []] = bare.split('::').map((part) => (part === '' ? [] : part.split(':')));
   return [...head, ...Array<string>(8 - head.length - tail.length).fill('0'), ...tail].slice(0, 4).join(':');
 }
 
 /**
- * Reads requests, believing X-Forwarded-For and X-Forwarded-Host of these proxies alone: addresses, networks like 10.0.0.0/8,
- * `loopback` or `uniquelocal`. Throws a TypeError for what is none of those.
+ * Returns a function that identifies the caller of a request. It honours X-Forwarded-For and X-Forwarded-Host
+ * only from `proxies`, which are addresses, networks such as 10.0.0.0/8, `loopback` or `uniquelocal`. Throws
+ * a `TypeError` for any other entry.
  */
 export function trustProxies(proxies: readonly string[]): (request: IncomingMessage) => Caller {
   const isTrusted = proxyAddr.compile([...proxies]);
   return (request) => {
     const { socket, headers } = request;
-    // A connection that has ended has no address any more.
+    // `remoteAddress` is undefined once the connection has closed.
     const peer = socket.remoteAddress ?? '';
     if (!isTrusted(peer, 0) || headers['x-forwarded-for'] === undefined)
       return { address: networkOf(peer), host: headers.host, isProxied: false };

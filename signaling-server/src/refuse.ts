@@ -1,6 +1,6 @@
 import { type RefusalCode, type Refused, signalingLimits } from '@quorate/shared/wire';
 
-/** The one shape of every refusal: a code to switch on, and a message that says what to do. */
+/** Builds an error reply with a machine-readable code and a human-readable message. */
 export function refuse(code: RefusalCode, message: string, retryAfterMs?: number): Refused {
   return {
     ok: false,
@@ -12,26 +12,31 @@ export function refuse(code: RefusalCode, message: string, retryAfterMs?: number
   };
 }
 
-export const notInRoom = refuse('not-in-room', 'You are in no room. Open or join one first.');
+export const notInRoom = refuse('not-in-room', 'You are not in a room. Open or join one first.');
 
 export function refuseRate(retryAfterMs: number): Refused {
   const seconds = Math.max(1, Math.ceil(retryAfterMs / 1000));
-  return refuse('rate-limited', `Too much at once. Try again in ${seconds} s.`, retryAfterMs);
+  return refuse('rate-limited', `Too many requests. Try again in ${seconds} s.`, retryAfterMs);
 }
 
-/** Why a connection was ended that sent a packet above the limit; there is nobody left to answer. */
+/**
+ * Logged when a connection is closed because a packet exceeded the size limit. The client receives no reply.
+ */
 export const oversized = {
   code: 'oversized',
-  message: `A packet above ${signalingLimits.packetBytesMax} bytes ended the connection.`,
+  message: `The connection was closed because a packet exceeded ${signalingLimits.packetBytesMax} bytes.`,
 } as const;
 
 /** Logged when a connection is closed because of a packet that could not be decoded or is not supported. */
 export const malformed = {
   code: 'bad-message',
-  message: 'A malformed packet closed the connection.',
+  message: 'The connection was closed because of a malformed packet.',
 } as const;
 
-/** Whether this is why a WebSocket ended. Of ws's error, engine.io hands on the text alone. */
+/**
+ * Whether a WebSocket was closed because of an oversized packet. It matches the error message, because
+ * engine.io passes on only the text of the error from `ws`.
+ */
 export function isOversize(details: unknown): boolean {
   return details instanceof Error && details.message.includes('Max payload size exceeded');
 }

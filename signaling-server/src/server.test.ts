@@ -24,7 +24,7 @@ async function builtClient(): Promise<string> {
   return folder;
 }
 
-it('after drain it is not ready, while it still brings tabs together', async () => {
+it('fails /readyz after drain() but still lets clients join rooms', async () => {
   const server = await startServer();
   expect((await fetch(`${server.url}/readyz`)).status).toBe(200);
   server.drain();
@@ -34,7 +34,7 @@ it('after drain it is not ready, while it still brings tabs together', async () 
   await openRoom(server, 'ann', 'ben');
 });
 
-it('metrics count rooms, members, signals and refusals, in the text format of Prometheus', async () => {
+it('reports rooms, members, signals and refusals in the Prometheus text format', async () => {
   const server = await startServer();
   const { tabs } = await openRoom(server, 'ann', 'ben');
   const [ann, ben] = tabs;
@@ -64,7 +64,7 @@ it('metrics count rooms, members, signals and refusals, in the text format of Pr
   expect(text).toMatch(/^process_resident_memory_bytes [1-9]\d+\n$/m);
 });
 
-it('config.json has the addresses for the QR code, and no ICE server: anybody can fetch it', async () => {
+it('includes the LAN addresses but no ICE servers in the public config.json', async () => {
   const iceServers = [{ urls: 'stun:10.0.0.1' }];
   const everywhere = await startServer({ host: '0.0.0.0', iceServers, stunPort: 'off' });
   expect(await (await fetch(`${everywhere.url}/config.json`)).json()).toEqual({
@@ -80,7 +80,7 @@ it('config.json has the addresses for the QR code, and no ICE server: anybody ca
   });
 });
 
-it('the built client is served: pages are revalidated, hashed assets are kept and come compressed, unknown paths lead to the page', async () => {
+it('serves pages with no-cache and hashed assets as immutable and compressed, and redirects unknown paths', async () => {
   const server = await startServer({ staticDir: await builtClient() });
   const page = await fetch(`${server.url}/?room=maple-otter-42`);
   expect(await page.text()).toContain('Quorate');
@@ -100,14 +100,14 @@ it('the built client is served: pages are revalidated, hashed assets are kept an
   expect((await fetch(`${server.url}/`, { method: 'POST' })).status).toBe(405);
 });
 
-it('without a built client the page says how to get one', async () => {
+it('explains how to build the client if it is missing', async () => {
   const server = await startServer({ staticDir: '/nowhere' });
   const response = await fetch(server.url);
   expect(response.status).toBe(404);
   expect(await response.text()).toContain('npm start');
 });
 
-it('every answer carries the security headers, and none that would isolate the page', async () => {
+it('sends the security headers, but not COOP or COEP, with every response', async () => {
   const server = await startServer({ staticDir: await builtClient() });
   for (const where of ['/', '/healthz', '/assets/app-1a2b.js', '/assets/gone.js']) {
     const { headers } = await fetch(`${server.url}${where}`);
@@ -119,7 +119,7 @@ it('every answer carries the security headers, and none that would isolate the p
   }
 });
 
-it('pages of the own host and of allowed origins may connect, others may not', async () => {
+it('accepts connections from its own origin and allowed origins, and rejects others', async () => {
   const server = await startServer({ origins: ['https://school.example'] });
   const attempt = (origin?: string) => connected(createSocket(server.url, undefined, origin));
   await attempt();
@@ -135,7 +135,7 @@ it('pages of the own host and of allowed origins may connect, others may not', a
   expect(await polled.text()).toContain('--origin');
 });
 
-it('refusals are logged, but no session description, name, address or room code', async () => {
+it('logs refusals without session descriptions, names, addresses or room codes', async () => {
   const lines: string[] = [];
   const logger = pino({ level: 'debug' }, { write: (line: string) => lines.push(line) });
   const server = await startServer({ logger });
@@ -157,7 +157,7 @@ it('refusals are logged, but no session description, name, address or room code'
     expect(lines.join('')).not.toContain(secret);
 });
 
-it('refusals fill no log: beyond so many of one address they are for debugging', async () => {
+it('logs refusals at debug level once an address exceeds the warning limit', async () => {
   const lines: string[] = [];
   const logger = pino({ level: 'debug' }, { write: (line: string) => lines.push(line) });
   const server = await startServer({ logger, limits: { refusalLinesMax: 3 } });
@@ -171,7 +171,7 @@ it('refusals fill no log: beyond so many of one address they are for debugging',
   expect(levels).toEqual([warn, warn, warn, debug, debug]);
 });
 
-it('closing tells nobody that the others have left, and frees the port for the next server', async () => {
+it('sends no memberLeft events on shutdown, and releases the port', async () => {
   const server = await startServer();
   const { tabs } = await openRoom(server, 'ann', 'ben');
   await server.close();
@@ -181,7 +181,7 @@ it('closing tells nobody that the others have left, and frees the port for the n
   await openTab(again, 'ann');
 });
 
-it('a second server on the same port is refused with the code of the system', async () => {
+it('rejects with EADDRINUSE if the port is in use', async () => {
   const server = await startServer();
   await expect(startServer({ port: server.port })).rejects.toMatchObject({ code: 'EADDRINUSE' });
 });

@@ -29,66 +29,79 @@ import { trustProxies } from './proxy.js';
 import { Rooms } from './rooms/rooms.js';
 
 export type SignalingServerOptions = {
-  /** 0 takes any free port. Default 3000. */
+  /** TCP port to listen on, or 0 for any free port. Defaults to 3000. */
   readonly port?: number;
-  /** Default 0.0.0.0: every IPv4 address of this machine. */
+  /** Address to listen on. Defaults to 0.0.0.0, which is every IPv4 address of this machine. */
   readonly host?: string;
   readonly iceServers?: readonly IceServer[];
-  /** Members get credentials for it. */
+  /** The TURN server for which room members receive credentials. */
   readonly turn?: Turn | undefined;
-  /** The UDP port at which this server answers STUN. Default: the number of `port`, or any free one, which is logged, where that is taken. */
+  /**
+   * UDP port of the built-in STUN server. Defaults to the same number as `port`. If that is in use, the
+   * server picks a free port and logs it.
+   */
   readonly stunPort?: number | 'off' | undefined;
-  /** Whether it passes on the packets of tabs that can't reach each other. Default true. */
+  /** Whether to relay packets between tabs that cannot connect directly. Defaults to true. */
   readonly relay?: boolean;
-  /** The URL of a Redis: all servers that have it share their rooms. */
+  /** Redis URL. All servers that use the same Redis share their rooms. */
   readonly redis?: string | undefined;
-  /** Addresses or networks of proxies whose X-Forwarded-For and X-Forwarded-Host are believed. */
+  /** Addresses or networks of the proxies whose X-Forwarded-For and X-Forwarded-Host headers are trusted. */
   readonly trustedProxies?: readonly string[];
-  /** Origins of pages that may connect although another server has sent them, as `https://host[:port]`. */
+  /** Additional origins whose pages may connect, as `https://host[:port]`. */
   readonly origins?: readonly string[];
-  /** Makes it speak HTTPS. */
+  /** If set, the server uses HTTPS with this certificate. */
   readonly certificate?: Certificate | undefined;
-  /** The built client. */
+  /** Directory of the built client. */
   readonly staticDir?: string;
   readonly limits?: Partial<Limits>;
-  /** Called when the best of `lanAddresses()` has changed, as after a change of Wi-Fi. */
+  /** Called when the first entry of `lanAddresses()` changes, for example after switching Wi-Fi networks. */
   readonly onAddressChange?: () => void;
   /** Replaces the system's network configuration in tests. */
   readonly readNetwork?: () => Promise<Network>;
-  /** Default: silent. */
+  /** Defaults to a silent logger. */
   readonly logger?: Logger;
 };
 
 export type SignalingServer = {
   readonly port: number;
-  /** For this machine's own browser: http://localhost:PORT unless bound to one address, or certified by a name. */
+  /**
+   * URL for a browser on this machine. It is http://localhost:PORT unless the server is bound to one address
+   * or has a certificate with a DNS name.
+   */
   readonly url: string;
-  /** For other machines, likeliest first. */
+  /** Returns the URLs at which other machines can reach the server, best first. */
   readonly lanAddresses: () => string[];
-  /** From now on /readyz fails, so that a load balancer sends newcomers elsewhere; all else goes on. */
+  /**
+   * Makes /readyz fail so that a load balancer sends new clients elsewhere. The server otherwise keeps
+   * working.
+   */
   readonly drain: () => void;
-  /** Ends every connection and frees the port. */
+  /** Closes all connections and releases the port. */
   readonly close: () => Promise<void>;
 };
 
-/** Peers that do not answer a close are cut off after this long. */
+/** How long shutdown waits for clients to complete the closing handshake before it destroys their sockets. */
 const closeGraceMs = 250;
-/** A request that neither sends nor reads for so long is ended. A long poll is answered by a ping well before. */
+/** Timeout for idle HTTP connections. Long-polling requests receive a ping well before it expires. */
 const idleMs = 60_000;
 
 function listen(http: HttpServer, port: number, host: string): Promise<number> {
   return new Promise((resolve, reject) => {
     http.once('error', reject);
-    // When another server dies, thousands knock at once; Node's own queue holds 511.
+    // When another server fails, thousands of clients reconnect at once. Node's default backlog is only 511.
     http.listen({ port, host, backlog: 4096 }, () => {
       http.off('error', reject);
-      // Listening on TCP, address() is neither null nor the name of a pipe.
+      // For a listening TCP server, `address()` is never null or a pipe name.
       resolve((http.address() as AddressInfo).port);
     });
   });
 }
 
-/** Rejects where the port was asked for and is taken; pages are told the port, so that any other does as well. */
+/**
+ * Starts the STUN server, or resolves to null if it is disabled. Rejects if an explicitly configured port is
+ * in use. Otherwise it falls back to any free port, which works because clients receive the port from the
+ * server.
+ */
 async function listenForStun(
   { stunPort, port = 3000 }: SignalingServerOptions,
   host: string,
@@ -100,7 +113,10 @@ async function listenForStun(
   return createStunServer(port, host, onError).catch(() => createStunServer(0, host, onError));
 }
 
-/** io.close() waits for every peer's closing handshake; one that has frozen would hold it for half a minute. */
+/**
+ * Returns an idempotent function that shuts the server down. It destroys the remaining sockets after a grace
+ * period, because `io.close()` would wait 30 seconds for a frozen client's closing handshake.
+ */
 function createClose(io: IoServer, http: HttpServer, first: () => void): () => Promise<void> {
   const sockets = new Set<NetSocket>();
   http.on('connection', (socket) => {
@@ -125,8 +141,9 @@ function createClose(io: IoServer, http: HttpServer, first: () => void): () => P
 }
 
 /**
- * Starts the rendezvous: rooms, relay of signals, the built client, health. Rejects with the system's error (`code`
- * EADDRINUSE, EACCES, EADDRNOTAVAIL...) if it can't listen.
+ * Starts the signaling server, which manages rooms, forwards signals, and serves the built client and the
+ * health endpoints. Rejects with the system error (such as EADDRINUSE, EACCES or EADDRNOTAVAIL) if it cannot
+ * listen.
  */
 export async function createSignalingServer(options: SignalingServerOptions = {}): Promise<SignalingServer> {
   const {
@@ -173,7 +190,8 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   const io = createIo(http, { limits, origins, refusals, callerOf, isBalanced: redis !== undefined });
   limitHttpConnections(http, io.path(), limits);
   const close = createClose(io, http, () => {
-    // Nobody is told on the way out that this server's tabs have left: they are about to come back.
+    // Clear the rooms first, so that the shutdown sends no `memberLeft` events for clients that are about to
+    // reconnect.
     rooms.clear();
     campus.close();
     stun?.close();
@@ -198,9 +216,9 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   port = await listen(http, port, host).catch(closeAndThrow);
   http.on('error', throttledErrorLog(log, 'could not accept a connection'));
   log.info({ port }, 'listening');
-  // Port 0 asks for any free one, so no firewall was opened for it.
+  // With port 0 the operator has not opened a specific firewall port, so no warning is needed.
   if (stun !== null && options.stunPort === undefined && options.port !== 0 && stun.port !== port)
-    log.warn(`STUN answers at UDP port ${stun.port}, not ${port}: a firewall has to let it through`);
+    log.warn(`STUN is listening on UDP port ${stun.port}, not ${port}: allow this port in the firewall`);
   return {
     port,
     url: localAddress(place()),

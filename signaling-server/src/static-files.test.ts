@@ -52,7 +52,7 @@ it.each(['bytes=2-1', 'bytes=-0', 'bytes=99-', 'bytes=0-1,1-0'])('ignores Range:
   expect([response.status, await response.text()]).toEqual([200, 'page']);
 });
 
-it('follows files that are deleted, replaced and added while it runs', async () => {
+it('serves the current files after they are deleted, replaced or added at run time', async () => {
   const { url, fileOf, write } = await serve();
   fs.rmSync(fileOf('assets'), { recursive: true });
   write('index.html', 'a longer page');

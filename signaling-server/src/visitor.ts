@@ -7,12 +7,12 @@ import type { Room } from './rooms/rooms.js';
 
 export type ServerSocket = Socket<ClientToServerEvents, ServerToClientEvents, DefaultEventsMap, unknown>;
 
-/** One connection, and where it sits. */
+/** The server's state for one client connection, including the room that the client has joined. */
 export type Visitor = Caller & {
   readonly socket: ServerSocket;
   place: { readonly room: Room; readonly nodeId: string } | undefined;
   readonly waiting: Waiting;
-  /** What it sends through the relay: what is let through, and what is not. */
+  /** Rates of this client's forwarded and dropped relay traffic. */
   readonly relayed: Meter;
   readonly wasted: Meter;
 };

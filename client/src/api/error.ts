@@ -1,6 +1,9 @@
 import type { QuorateErrorCode } from './types.js';
 
-/** The error that every call of `window.quorate` rejects with: a code for programs, a sentence that says what to do for people. */
+/**
+ * The error that `window.quorate` calls reject with. `code` is for programs; `message` tells a person what to
+ * do.
+ */
 export class QuorateError extends Error {
   override readonly name = 'QuorateError';
   readonly code: QuorateErrorCode;

@@ -1,40 +1,49 @@
 import type { Json } from '@quorate/shared/store';
 
-/** A statement as it was signed. Hexadecimal: docs/evidence.md says how to check it with a few lines. */
+/** A signed protocol statement. Binary fields are hex-encoded; docs/evidence.md shows how to verify one. */
 export type SignedStatement = {
-  /** Exactly what is under the signature. */
+  /** The exact bytes that were signed. */
   readonly bytes: string;
-  /** Ed25519, 64 bytes. */
+  /** The Ed25519 signature, 64 bytes. */
   readonly signature: string;
-  /** The same bytes, to be read; what is binary in them in hexadecimal. */
+  /** The signed bytes in decoded form, with binary fields hex-encoded. */
   readonly says: { readonly instance: string; readonly statement: string; readonly body: Json };
-  /** The node that told it to the one that found the two. */
+  /** The node that sent this statement to the node that detected the conflict. */
   readonly from: string;
 };
 
-/** Two statements of one node that an honest node can't both make. This tab has checked key, signatures and contents. */
+/**
+ * Proof of equivocation: two conflicting statements signed by the same node. This tab has verified the key,
+ * the signatures and the contents.
+ */
 export type SignedEvidence = {
   readonly kind: 'signed';
   readonly run: string;
-  /** Where it may say one thing only: `pre-prepare 0/7`, in view 0 at sequence number 7. */
+  /**
+   * The protocol position for which a node may make only one statement. For example, `pre-prepare 0/7` means
+   * view 0, sequence number 7.
+   */
   readonly slot: string;
   readonly sender: string;
-  /** Ed25519, 32 bytes: `sender` is derived from it. */
+  /** The sender's Ed25519 public key, 32 bytes. The `sender` id is derived from it. */
   readonly publicKey: string;
   readonly statements: readonly [SignedStatement, SignedStatement];
-  /** The node that was first to hold the two against each other, as far as this tab knows. */
+  /** The first node to detect the conflict, as far as this tab knows. */
   readonly foundBy: string;
-  /** When, by that node's clock: ms since 1970. */
+  /** When the conflict was detected, in ms since the Unix epoch on the detecting node's clock. */
   readonly atMs: number;
 };
 
-/** Two nodes' word of what a third has told them, which may tell one of it only. Nothing is signed: nobody can prove it. */
+/**
+ * Reports from two nodes that a third node sent them conflicting messages. The messages are unsigned, so the
+ * reports prove nothing.
+ */
 export type UnsignedEvidence = {
   readonly kind: 'unsigned';
   readonly run: string;
   readonly slot: string;
   readonly sender: string;
-  /** `what` is a digest, or a node. */
+  /** The two conflicting reports. Each `value` is a digest or a node id. */
   readonly hearings: readonly [UnsignedHearing, UnsignedHearing];
   readonly atMs: number;
 };

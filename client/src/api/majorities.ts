@@ -1,7 +1,10 @@
 import { majority } from '@quorate/shared/core';
 import type { Status } from './types.js';
 
-/** The voters of whom no majority is here, null where each set has one: while they change there are two, and nothing is decided without both. */
+/**
+ * Returns the voter set that lacks a majority of present nodes, or null if there is none. During a membership
+ * change there are two voter sets, and a decision needs a majority of both.
+ */
 export function lackingMajority(
   { voters, incoming }: Pick<Status, 'voters' | 'incoming'>,
   isHere: (node: string) => boolean,

@@ -7,15 +7,15 @@ import type { TabInfo } from './types.js';
 const many = (count: number): TabInfo[] =>
   Array.from({ length: count }, (_, i) => tab(`t${i}`, { host: i === 0 }));
 
-describe('a plan of groups', () => {
-  test('makes of twenty-four tabs four groups of five, and the rest watch, the host among them', () => {
+describe('planGroups', () => {
+  test('splits 24 tabs into four groups of five and makes the host one of the observers', () => {
     const { groups, rest } = planGroups(many(24), 5);
     expect(groups.map((group) => group.length)).toEqual([5, 5, 5, 5]);
     expect(groups[0]).toEqual(['t1', 't2', 't3', 't4', 't5']);
     expect(rest).toEqual(['t0', 't21', 't22', 't23']);
   });
 
-  test('has the host take part where nobody is left', () => {
+  test('puts the host in a group when every tab is needed', () => {
     expect(planGroups(many(6), 3)).toEqual({
       groups: [
         ['t0', 't1', 't2'],
@@ -25,7 +25,7 @@ describe('a plan of groups', () => {
     });
   });
 
-  test('takes those first that are visible and easily reached', () => {
+  test('prefers visible, reachable tabs as group members', () => {
     const tabs = [
       tab('a', { hidden: true }),
       tab('b', { link: 'connecting' }),
@@ -38,7 +38,7 @@ describe('a plan of groups', () => {
     expect(planGroups(tabs, 3)).toEqual({ groups: [['c', 'f', 'g']], rest: ['a', 'b'] });
   });
 
-  test('puts everybody who can into one place, and makes whole groups alone', () => {
+  test('assigns every eligible tab exactly once and forms only full groups', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 80 }), fc.integer({ min: 1, max: 9 }), (count, size) => {
         const { groups, rest } = planGroups(many(count), size);
@@ -51,7 +51,7 @@ describe('a plan of groups', () => {
     );
   });
 
-  test('is changed by hand, one tab at a time', () => {
+  test('moves a single tab to another group, a new group or the observers', () => {
     const plan = { groups: [['a', 'b'], ['c']], rest: ['d'] };
     expect(moveTo(plan, 'a', 1)).toEqual({ groups: [['b'], ['c', 'a']], rest: ['d'] });
     expect(moveTo(plan, 'a', null)).toEqual({ groups: [['b'], ['c']], rest: ['d', 'a'] });

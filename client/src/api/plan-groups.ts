@@ -1,18 +1,21 @@
 import { isReached } from './link-path.js';
 import type { TabInfo } from './types.js';
 
-/** Groups that run at one time. */
+/** Maximum number of groups that can run at the same time. */
 export const groupsMax = 12;
 
-/** The tabs of each group, and those that watch, each in the order of the tabs. */
+/**
+ * An assignment of tabs to groups, plus the tabs that only observe. Each list follows the order of the room's
+ * tabs.
+ */
 export type GroupPlan = {
   readonly groups: readonly (readonly string[])[];
   readonly rest: readonly string[];
 };
 
 /**
- * Divides those tabs that are here into groups of `size`, as many as they fill; whoever is left watches. Those are first tabs
- * that are hidden or hard to reach, then the host, then who came last.
+ * Divides the present tabs into as many full groups of `size` as possible. The remaining tabs become
+ * observers: first hidden or unreachable tabs, then the host, then the tabs that joined last.
  */
 export function planGroups(tabs: readonly TabInfo[], size: number): GroupPlan {
   const able = tabs.filter((tab) => !tab.watching && tab.presence === 'here');
@@ -30,7 +33,10 @@ function hindrance(tab: TabInfo): number {
   return tab.host ? 1 : 0;
 }
 
-/** Puts one tab into the group with this index, or among those that watch (null); one index beyond the last makes a new group. */
+/**
+ * Returns a plan with one tab moved to the group at index `group`, or to the observers if `group` is null. An
+ * index one past the last group creates a new group.
+ */
 export function moveTo(plan: GroupPlan, node: string, group: number | null): GroupPlan {
   const without = plan.groups.map((members) => members.filter((id) => id !== node));
   const rest = plan.rest.filter((id) => id !== node);

@@ -1,65 +1,84 @@
-/** What one has to know of a node to answer: alike for everybody, at the moment of the question. */
+/**
+ * The state of one node at the time a poll opens. Every participant sees the same values and uses them to
+ * answer.
+ */
 export type QuestionFact = {
   readonly node: string;
   readonly isUp: boolean;
-  /** What is left of its patience, as a share of the longest; null where it has none. */
+  /**
+   * The node's remaining election timeout as a fraction of the longest timeout, or null if it has no election
+   * timer.
+   */
   readonly patience: number | null;
-  /** The last word that it lacks, of those that others have. */
+  /** The latest command that other nodes have and this node is missing. */
   readonly lacks: string | null;
 };
 
-/** A question to everybody in the room. */
+/** The content of a poll that is shown to everyone in the room. */
 export type QuestionInput = {
-  /** `own` for a question in one's own words, which stand in `about`; else the name of a ready one. */
+  /** The name of a predefined poll, or `own` for a custom question whose text is in `about`. */
   readonly topic: string;
   readonly about: readonly string[];
-  /** 2 to 10: nodes, words, or names of a ready question's answers. */
+  /** Between 2 and 10 choices: node ids, values, or the answer names of a predefined poll. */
   readonly choices: readonly string[];
   readonly facts?: readonly QuestionFact[];
 };
 
-/** How many people have chosen each answer; `first`: before they talked, null where they did not. */
+/**
+ * The number of answers for each choice. `first` holds the counts before the discussion phase, or null if
+ * there was no discussion.
+ */
 export type AnswerCounts = { readonly first: readonly number[] | null; readonly last: readonly number[] };
 
-/** The question that stands, or stood last. */
+/** The state of the current or most recent poll. */
 export type QuestionInfo = Required<QuestionInput> & {
   readonly serial: number;
-  /** The tab that has asked. Answers go there, and nowhere else. */
+  /** The tab that opened the poll. Answers are sent only to that tab. */
   readonly by: string;
-  /** The run that stands still until the answers are in; null for a question that is about none. */
+  /** The run that is paused while answers are collected, or null if the poll is not about a run. */
   readonly run: string | null;
   /**
-   * `open`: people answer. `talk`: they talk, and may change their answers. `closed`: the lab goes on. `told`: what happened has answered it.
+   * - `open`: participants are answering.
+   * - `discuss`: participants are discussing and may change their answers.
+   * - `closed`: no more answers are accepted and the run resumes.
+   * - `told`: the outcome has been revealed.
    */
   readonly phase: 'open' | 'talk' | 'closed' | 'told';
-  /** This tab's answer, as a place among the choices; null: none. */
+  /** The index of the choice that this tab selected, or null if it has not answered. */
   readonly own: number | null;
-  /** This tab's latest choice while the asking tab has not acknowledged it; otherwise null. */
+  /** This tab's latest choice while the tab that opened the poll has not acknowledged it; otherwise null. */
   readonly pending: number | null;
-  /** People that are here and were asked, and how many of them have answered. */
+  /** The number of present participants. `answered` is how many of them have answered. */
   readonly asked: number;
   readonly answered: number;
-  /** For who has asked alone until the question is told, and then for everybody. */
+  /** The answer counts. Only the tab that opened the poll sees them until the outcome is revealed. */
   readonly counts: AnswerCounts | null;
-  /** The choice that came true, once it is told; null where nothing that happened answers it. */
+  /** The index of the correct choice once it is revealed, or null if the outcome matched no choice. */
   readonly right: number | null;
 };
 
-/** Questions to the class. Each call that moves one on is for who has asked it. */
+/** Controls classroom polls. Only the tab that opened a poll can move it to the next phase. */
 export interface QuestionsApi {
-  /** Puts a question on every screen, in the place of the last one. The run that this tab looks at stands still. Host and co-hosts. */
+  /**
+   * Shows a poll on every screen, replacing the previous one, and pauses the run in view. Host and co-hosts
+   * only.
+   */
   ask(question: QuestionInput): Promise<void>;
   /**
-   * Answers the current question with the index of a choice. The last answer before it closes counts. The answer is retried
-   * until it arrives. Resolves when it is acknowledged or replaced; rejects with `no-question` if the question closes first.
+   * Answers the current poll with the index of a choice. The last answer before the poll closes counts, and
+   * it is retried until it arrives. Resolves when the answer is acknowledged or replaced; rejects with
+   * `no-question` if the poll closes first.
    */
   answer(choice: number): Promise<void>;
-  /** The first answers are in: people are to talk, and may change theirs. */
+  /**
+   * Records the first round of answers and starts the discussion phase, in which participants may change
+   * them.
+   */
   talk(): Promise<void>;
-  /** Takes no more answers: the lab goes on. */
+  /** Stops accepting answers and resumes the run. */
   close(): Promise<void>;
-  /** Says which choice came true, or that none did, and how many had chosen what. */
+  /** Reveals the correct choice (null if there is none) and the answer counts to everyone. */
   tell(right: number | null): Promise<void>;
-  /** Takes the question away. Host and co-hosts. */
+  /** Removes the poll from every screen. Host and co-hosts only. */
   withdraw(): Promise<void>;
 }

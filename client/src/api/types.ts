@@ -8,26 +8,29 @@ import type { Evidence } from './evidence.js';
 import type { QuestionInfo, QuestionsApi } from './questions.js';
 
 /**
- * The types of `window.quorate`: what scripts, tests and the screen use to read and drive a room. Documented in
- * docs/api.md. Queries answer at once; whatever changes something answers with a promise.
+ * Types for `window.quorate`, the API that scripts, tests and the UI use to inspect and control a room. See
+ * docs/api.md. Queries are synchronous; methods that change state return a promise.
  */
 
 export type * from './evidence.js';
 export type * from './questions.js';
-/** What a watch is told, once. */
+/** The one-time notification that a watch delivers to its callback. */
 export type WatchEvent = {
   readonly path: string;
   readonly of: Watched;
   /**
-   * The entry of the log that has changed what it watches. Null where the watch is lost, and with it all ephemeral entries of this tab: it was silent
-   * for too long, its node has crashed, or the run is over.
+   * The index of the log entry that changed the watched path. Null if the watch was lost, together with all
+   * of this tab's ephemeral entries, because the session expired, the node crashed or the run ended.
    */
   readonly index: number | null;
 };
 export type WatchOptions = {
-  /** `value` when not given. */
+  /** Which kind of change to watch for. Defaults to `value`. */
   readonly of?: Watched;
-  /** How long this tab may be silent before it loses all that it owns, in ms of the lab's time: 10,000 until another time is named. */
+  /**
+   * The session timeout in ms of cluster time. If this tab is inactive for longer, it loses its ephemeral
+   * entries and watches. The timeout is 10,000 until a call sets another value.
+   */
   readonly sessionMs?: number;
 };
 
@@ -85,40 +88,50 @@ export const errorCodes = [
 ] as const;
 export type QuorateErrorCode = (typeof errorCodes)[number];
 
-/** Whose traces a page shows: nobody's, its own node's, or those of all that take part in the run in view. */
+/** Which nodes' traces a page displays: none, its own node's, or those of all nodes in the run in view. */
 export type Shown = 'nothing' | 'own' | 'run';
 
-/** How two tabs reach each other: by WebRTC, directly or by way of a TURN server, or through the signaling server. */
+/**
+ * How two tabs are connected: by WebRTC (directly or through a TURN server) or through the signaling server's
+ * relay.
+ */
 export type LinkPath = 'direct' | 'turn' | 'relayed';
 
-/** Presence of a tab, as this tab knows it. A closed tab has crashed; `left` is only who pressed Leave. */
+/**
+ * This tab's view of one tab in the room. A closed tab counts as `crashed`; `left` means that the user
+ * pressed Leave.
+ */
 export type TabInfo = {
   readonly id: string;
-  /** Unique among the room's nodes: a second Ada is "Ada (2)". */
+  /** The display name, unique within the room. A second Ada becomes "Ada (2)". */
   readonly name: string;
-  /** The name without that suffix; present only if one was added. */
+  /** The name without the numeric suffix. Present only if a suffix was added. */
   readonly chosenName?: string;
   readonly self: boolean;
   readonly host: boolean;
   readonly coHost: boolean;
   readonly watching: boolean;
-  /** This tab's link to it: its path while it is up, `self` for this tab, `indirect` where it is here and reached over other tabs alone. */
+  /**
+   * The state of this tab's link to that tab. While the link is up, the value is its path. `self` is this
+   * tab, and `indirect` is a present tab that is reachable only through other tabs.
+   */
   readonly link: 'self' | 'connecting' | LinkPath | 'backoff' | 'silent' | 'indirect' | 'closed';
   readonly presence: 'here' | 'crashed' | 'left';
-  /** The state of its lab: no run, running, crashed by button. */
+  /** The state of the tab's node: not in a run, running, or crashed with the Crash button. */
   readonly lab: 'idle' | 'running' | 'crashed';
   readonly hidden: boolean;
   readonly browser: string;
   readonly roundTripMs: number | null;
-  /** The ids it says it is linked to, where it has told. */
+  /** The ids of the tabs that this tab reports being linked to, if it has reported them. */
   readonly links?: readonly string[];
-  /** Those of them that are not direct. */
+  /** The tab's links that go through a TURN server or the relay. */
   readonly detours?: readonly { readonly to: string; readonly by: Exclude<LinkPath, 'direct'> }[];
 };
 
 /**
- * A while of a run that goes by once more on every wall, within `forMs` of a person's time; a moment, where it begins and ends at once. `from` and `to`
- * are places on the line of the story's moments, which is the same on every screen, unlike their clocks: 2.5 is half way from the third to the fourth.
+ * A section of a run that every projector view replays over `durationMs` of real time. If `from` equals `to`,
+ * it is a single instant. Both are positions in the list of timeline events, which unlike the clock is the
+ * same on every screen: 2.5 is halfway between the third and fourth events.
  */
 export type Replayed = {
   readonly run: string;
@@ -127,33 +140,49 @@ export type Replayed = {
   readonly forMs: number;
 };
 
-/** What host and co-hosts can send to every wall in large: how to come in, or who has said two things. */
+/**
+ * What the host or a co-host can show enlarged on every projector view: the join code, or evidence of
+ * equivocation.
+ */
 export type Enlarged = 'code' | 'evidence';
 
-/** A version or change of the room document that was refused, the newest last; what the same tab does again counts as one. */
+/**
+ * A room document version or change that this tab rejected. Repeats from the same tab are merged into one
+ * record.
+ */
 export type Refused = {
   /**
-   * `forged`: no signature of host or co-host holds for it. `other-host`: another host's. `older`: replayed. `overtaken`: a
-   * change made here that another one has beaten. `lost`: changes of an earlier life of this tab that the room does not hold.
+   * - `forged`: it has no valid signature from the host or a co-host.
+   * - `other-host`: it belongs to a different host.
+   * - `older`: it is a replay of an old version.
+   * - `overtaken`: a concurrent change superseded a change made in this tab.
+   * - `lost`: the room does not have changes made by an earlier incarnation of this tab.
    */
   readonly kind: 'forged' | 'other-host' | 'older' | 'overtaken' | 'lost';
-  /** The tab that sent it; for `overtaken` and `lost`, the signer of the version that stands now. */
+  /** The tab that sent the update. For `overtaken` and `lost`, the signer of the current version. */
   readonly from: string;
-  /** Ms since 1970, of this machine. */
+  /** The local time in ms since the Unix epoch. */
   readonly atMs: number;
   readonly message: string;
   readonly times: number;
 };
 
-/** Somebody who was reached as a tab of this room and was not taken for it, or a packet in its name that was not believed. The same again counts as one. */
+/**
+ * A peer that failed to authenticate as a tab of this room, or a packet in its name that failed verification.
+ * Repeats are merged into one record.
+ */
 export type Unproven = {
-  /** The tab that it was to be. */
+  /** The id of the tab that the peer claimed to be. */
   readonly node: string;
   /**
-   * `identity-mismatch`: its key is another than that of this id. `proof-invalid`: it has not signed with that key.
-   * `proof-replayed`: its proof was made for another link. `fingerprint-swapped`: the two see different certificates, so somebody
-   * between them reads along. `proof-refused`: the other side did not take this tab for itself. The last three leave the link
-   * up: the relay has `changed` a packet, brought it `late` (again, or after a later one), or `misdirected` it.
+   * - `identity-mismatch`: the peer's key does not match this id.
+   * - `proof-invalid`: the proof was not signed with that key.
+   * - `proof-replayed`: the proof was made for a different link.
+   * - `fingerprint-swapped`: the two sides see different certificates, which indicates a man in the middle.
+   * - `proof-refused`: the peer rejected this tab's proof.
+   *
+   * The last three leave the link up. They mean that the relay `changed` a packet, delivered it `late`
+   * (twice, or after a later one), or `misdirected` it.
    */
   readonly problem:
     | 'identity-mismatch'
@@ -164,80 +193,103 @@ export type Unproven = {
     | 'changed'
     | 'late'
     | 'misdirected';
-  /** The tab that passed on the signals which led there; null: they came by the signaling server. */
+  /**
+   * The tab that forwarded the signaling messages for this link, or null if they came through the signaling
+   * server.
+   */
   readonly via: string | null;
-  /** Ms since 1970, of this machine. */
+  /** The local time in ms since the Unix epoch. */
   readonly atMs: number;
   readonly times: number;
 };
 
-/** What a story has a run stand still for: a question to everybody, or a word from each side. */
+/** Why a scenario has paused a run: to ask a poll, or to collect a command from each side of a partition. */
 export type PauseReason = 'question' | 'words';
 
-/** Students' rights: none, to crash and restart their own node, or all that a lesson takes. */
+/** What students may do: nothing, crash and restart their own node, or use all the controls of a lesson. */
 export type Students = 'nothing' | 'own-node' | 'everything';
 
-/** A node that lies in a run that is on, or has lied, and one way in which it does. */
+/** One Byzantine strategy that a node uses, or has used, in an active run. */
 export type LiarInfo = {
   readonly node: string;
   readonly strategy: Strategy;
-  /** Everybody knows. Else it is a secret of its own tab and of whoever has set it: for their private controls alone. */
+  /**
+   * True if the behaviour is public. Otherwise only the node's own tab and the tab that enabled it know, and
+   * they show it only in their private controls.
+   */
   readonly revealed: boolean;
-  /** It was revealed, and does so no more: there is nothing to end. */
+  /** True if the behaviour was revealed and has since stopped. */
   readonly ended: boolean;
-  /** This tab may end it: a student not what the host has set. */
+  /** True if this tab may stop the behaviour. A student cannot stop behaviour that the host enabled. */
   readonly mayEnd: boolean;
 };
 
-/** Words that everybody can say by one press: `about` says what about. `typing`: people may write others beside them. */
+/**
+ * Preset values that anyone can submit with one click. `topic` describes them, and `allowFreeText` lets users
+ * type other values too.
+ */
 export type Words = { readonly about: string; readonly ready: readonly string[]; readonly typing: boolean };
 
 export type RoomInfo = {
   readonly code: string;
   readonly host: boolean;
   readonly coHost: boolean;
-  /** This tab may drive the lab: as host, as co-host, or since students may do everything. */
+  /**
+   * True if this tab may control the cluster: it is the host or a co-host, or students have full permissions.
+   */
   readonly mayDrive: boolean;
   readonly students: Students;
-  /** Null before anybody has set them. */
+  /** The preset values, or null if none have been set. */
   readonly words: Words | null;
-  /** Words that every screen covers. */
+  /** Words that are redacted on every screen. */
   readonly hiddenWords: readonly string[];
-  /** The beginning of the host's node id, which is a hash of its key: what link and QR code carry; null before the document has come. */
+  /**
+   * A prefix of the host's node id, which is a hash of the host's key. The invite link and QR code contain
+   * it. Null until the room document arrives.
+   */
   readonly hostKey: string | null;
-  /** How this tab knows that key: its own, from the link, or from whoever told first; null where it knows none. */
+  /**
+   * How this tab learned the host's key: it is its own, it came from the invite link, or it was trusted on
+   * first use. Null if the key is unknown.
+   */
   readonly trust: 'own' | 'link' | 'first-use' | null;
-  /** The link named a host, and the server led this tab to tabs of another one. */
+  /** True if the invite link named one host but the server connected this tab to another host's room. */
   readonly astray: boolean;
-  /** The version of the room document; 0 before one has come. */
+  /** The version of the room document, or 0 until one arrives. */
   readonly version: number;
   readonly refused: readonly Refused[];
-  /** The last of those who could not prove to be the tab that they were reached as; the newest last. */
+  /** The most recent peer authentication failures, oldest first. */
   readonly unproven: readonly Unproven[];
   readonly server: 'online' | 'connecting' | 'offline';
-  /** False: the host has stopped introductions, and all tabs do without the server. */
+  /** False if the host has stopped signaling, so that all tabs run without the server. */
   readonly introductions: boolean;
-  /** What everybody is asked; null: nothing. */
+  /** The current poll, or null if there is none. */
   readonly question: QuestionInfo | null;
-  /** What host or co-host, whose tab is `by`, shows on every wall in the place of now; `serial` tells one from the next. Null: nothing. */
+  /**
+   * The replay that projector views show instead of the live run, or null. `by` is the host or co-host tab
+   * that started it, and `serial` distinguishes consecutive replays.
+   */
   readonly replayed: (Replayed & { readonly by: string; readonly serial: number }) | null;
-  /** What host or co-host has every wall show in large; null: nothing. */
+  /** The overlay that the host or a co-host is showing on every projector view, or null. */
   readonly enlarged: Enlarged | null;
-  /** The protocol that the room runs, or ran last; null: none yet. */
+  /** The protocol of the current or most recent run, or null if there has been no run. */
   readonly lastProtocol: string | null;
   readonly tabs: readonly TabInfo[];
-  /** Tabs that were removed, and can be let in again. */
+  /** Tabs that were removed from the room and can be readmitted. */
   readonly removed: readonly Pick<TabInfo, 'id' | 'name'>[];
-  /** The names of those who are in the room, and to whom the network gives no way from here. */
+  /** The names of room members that this tab cannot reach over the network. */
   readonly unreached: readonly string[];
   /**
-   * The liars that this tab may know: all that are revealed, its own node, and those that it has set. One that lies in several ways
-   * stands here once for each.
+   * The Byzantine nodes that this tab may know about: revealed ones, its own node, and those that it
+   * configured. A node appears once for each of its strategies.
    */
   readonly liars: readonly LiarInfo[];
 };
 
-/** Entries up to `lastIndex` were kept by `node`; beyond `committedIndex` nobody knows whether they had been committed. */
+/**
+ * The result of an unsafe recovery. `node` had the entries up to `lastIndex`; it is unknown whether those
+ * after `committedIndex` were committed.
+ */
 export type Salvaged = {
   readonly run: string;
   readonly node: string;
@@ -247,53 +299,74 @@ export type Salvaged = {
 
 export type Status = {
   readonly protocol: string | null;
-  /** All options that the protocol runs with; null where that is not known, or nothing runs. */
+  /** The full options of the running protocol, or null if they are unknown or nothing is running. */
   readonly options: unknown;
-  /** The run that this tab looks at: its own, unless it has picked another. */
+  /** The id of the run in view. This is the tab's own run unless it has selected another. */
   readonly run: string | null;
-  /** `Group 1`, where that run is a group's; null where it is the whole room's. */
+  /** The group's name, such as `Group 1`, or null if the run spans the whole room. */
   readonly group: string | null;
-  /** This tab's node takes part in it: in a run of the whole room each does, with a vote or without. */
+  /**
+   * True if this tab's node is part of the run. In a room-wide run every node is, whether or not it votes.
+   */
   readonly takesPart: boolean;
   readonly running: boolean;
-  /** This node's role (`follower`, `pre-candidate`, `candidate`, `leader`, `learner`); `client` where it has no vote; null without a run, and of another group's. */
+  /**
+   * This node's role: `follower`, `pre-candidate`, `candidate`, `leader`, `learner`, or `client` for a
+   * non-voter. Null if there is no run or the run belongs to another group.
+   */
   readonly role: string | null;
   readonly reign: number;
-  /** The node that this one follows; without a vote, the one that leads. Null where that node has crashed or is gone. */
+  /**
+   * The leader that this node follows or, for a non-voter, the current leader. Null if that node has crashed
+   * or left.
+   */
   readonly leader: string | null;
   readonly lastIndex: number;
   readonly commitIndex: number;
   readonly appliedIndex: number;
   readonly digest: string | null;
   readonly voters: readonly string[];
-  /** The next voters while they change: until both sets agree, it takes a majority of each. */
+  /**
+   * The new voter set during a membership change. Until the change completes, decisions need a majority of
+   * both sets.
+   */
   readonly incoming: readonly string[];
-  /** Nodes that catch up with the log before they vote. */
+  /** Nodes that are catching up with the log before they become voters. */
   readonly learners: readonly string[];
-  /** What each node last told everybody of itself, by its id. */
+  /** The latest summary that each node broadcast, by node id. */
   readonly nodes: { readonly [node: string]: NodeSummary };
-  /** UNSAFE: this run goes on from what one node kept of an older one, whose majority had gone; null where it began with nothing. */
+  /**
+   * Set if this run was created by an unsafe recovery from one node's log after an earlier run lost its
+   * majority. Null if the run started empty.
+   */
   readonly salvaged: Salvaged | null;
   readonly pace: number;
   readonly paused: boolean;
-  /** The milestone at which it pauses again by itself; null where it just runs, or stands still. */
+  /**
+   * The milestone at which the run will pause automatically. Null if there is none or the run is already
+   * paused.
+   */
   readonly until: Milestone | null;
-  /** The milestone at which it stands still, or what for; null where somebody has just paused it, and where it runs. */
+  /** The milestone or reason for which the run is paused. Null if it is running or was paused manually. */
   readonly stoppedAt: Milestone | PauseReason | null;
-  /** How many trace events this tab has seen: what to give `trace` as `since` the next time. */
+  /**
+   * The number of trace events that this tab has seen. Pass it to `trace` as `since` to get only newer
+   * events.
+   */
   readonly traced: number;
 };
 
 /**
- * A fault of the lab on messages from one node to another, `'*'` for every node; rates default to 1, `ms` to 100. Or a node that
- * lies (`byzantine`), see `LiesApi`.
+ * An injected fault. A network fault affects messages from one node to another (`'*'` matches every node);
+ * rates default to 1 and `ms` to 100. For `byzantine` faults, see `ByzantineApi`.
  */
 export type Fault = FaultInput | ByzantineInput;
 
 /**
- * The next thing to happen in a paused lab, at `node`: a message that waits there is delivered, or lost, by its id in the trace, or a timer
- * of an instance (`server` if none is named) fires. Or, paused or not, everything goes on to the next milestone, and pauses there.
- * `kind`: of the message, for whoever reads later what was done.
+ * One step of a paused run. `deliver` and `lose` deliver or drop a message that is pending at `node`,
+ * identified by its trace id; `kind` records the message type for the action log. `fire` fires a timer of a
+ * protocol instance (default `server`). `until` runs to the next such milestone and pauses there, whether or
+ * not the run was paused.
  */
 export type StepInput =
   | { readonly node: string; readonly deliver: string; readonly kind?: string }
@@ -301,22 +374,25 @@ export type StepInput =
   | { readonly node: string; readonly fire: string; readonly instance?: string }
   | { readonly until: Milestone };
 
-/** A line of the history: an invocation, or how it ended. */
+/** One line of the operation history: an invocation or its completion. */
 export type HistoryLine = OperationLine;
 
 /**
- * The verdict on a run's rules, by the reports of all its nodes, held together. `leftOut`: the liars that are revealed, or
- * proved by what they have signed, whose reports are discounted (docs/api.md has the exception).
- * `missing`: reports that this tab lacks; above 0, no `holds` is complete.
+ * The result of checking a run's invariants against the combined reports of all its nodes. `excluded` lists
+ * Byzantine nodes, revealed or proven by their signatures, whose reports are ignored (see docs/api.md for the
+ * exception). `missing` counts reports that this tab lacks; if it is above 0, a `holds` verdict is
+ * provisional.
  */
 export type Safety = Judged & {
   readonly run: string;
-  /** How many liars the protocol bears with so many voters. */
+  /** The number of Byzantine nodes that the protocol tolerates with this number of voters. */
   readonly liarsTolerated: number;
   readonly leftOut: readonly string[];
 };
 
-/** Options of `start`. Without `voters`: all tabs present, in the order of joining, at most nine. */
+/**
+ * Options for `start`. `voters` defaults to the first nine present tabs, in the order in which they joined.
+ */
 export type StartOptions = {
   readonly protocol: string;
   readonly voters?: readonly string[];
@@ -324,36 +400,42 @@ export type StartOptions = {
 };
 
 /**
- * Faults of the lab, of the run that this tab looks at where none is named. The host's; others get `not-host`. One of kind `byzantine` is
- * passed on to `lies`, and goes by the liar's id.
+ * Injects faults into a run, by default the run in view. Requires `canControl`; other tabs get `not-host`. A
+ * `byzantine` fault is forwarded to `ByzantineApi`, and its fault id is the node's id.
  */
 export interface FaultsApi {
-  /** Replaces the faults there were; answers with the new ids, in order. Whoever lies goes on lying. */
+  /**
+   * Replaces the current faults and resolves to the new fault ids, in order. Byzantine behaviour is not
+   * affected.
+   */
   set(faults: readonly Fault[], run?: string): Promise<readonly string[]>;
   add(fault: Fault, run?: string): Promise<string>;
-  /** Ends a fault of whichever run. */
+  /** Removes the fault with this id, whichever run it belongs to. */
   remove(id: string): Promise<void>;
   clear(run?: string): Promise<void>;
 }
 
-/** Liars that collude under one `plan`, 1 when not given, act together. */
+/** Options for Byzantine behaviour. Colluding nodes with the same `plan` (default 1) act together. */
 export type LieOptions = { readonly plan?: number | undefined; readonly run?: string | undefined };
 
 /**
- * Lies, of which only the liar is told. Host and co-hosts make any voter lie; everybody else their own node, where they may crash
- * it.
+ * Makes nodes Byzantine without informing the other tabs. The host and co-hosts can target any voter; other
+ * users can target their own node if they are allowed to crash it.
  */
 export interface LiesApi {
-  /** Makes a node lie in one more way, until it is ended or the run is. */
+  /** Adds a Byzantine strategy to a node. It stays active until it is removed or the run ends. */
   add(node: string, strategy: Strategy, options?: LieOptions): Promise<void>;
-  /** Ends one way in which a node lies, or all of them. */
+  /** Removes one Byzantine strategy from a node, or all of them if `strategy` is omitted. */
   remove(node: string, strategy?: Strategy, run?: string): Promise<void>;
 }
 
 /**
- * What a node last told everybody of itself. `applied`: the last entry that its store has applied, and the store's digest after it.
- * `decided`: the last words decided, the newest last: a few commands or broadcasts, or the value that is chosen; long ones are cut.
- * `tally`: of what tabs have said to all through a log, each one's last words: those of most, with how many have said them.
+ * The latest state that a node broadcast to the room.
+ *
+ * - `applied`: the index of the last applied entry, and the store's digest at that index.
+ * - `decided`: the last few decided commands or broadcasts, or the chosen value, oldest first. Long ones are
+ *   truncated.
+ * - `tally`: the most common values among each tab's latest message in the log, with their counts.
  */
 export type NodeSummary = {
   readonly observation: Observation;
@@ -362,11 +444,11 @@ export type NodeSummary = {
   readonly tally: readonly (readonly [words: string, count: number])[];
 };
 
-/** One of several runs side by side, as its leader last told. */
+/** The state of one group (one of several concurrent runs), as last reported by its leader. */
 export type GroupInfo = {
   readonly run: string;
   readonly number: number;
-  /** `Group 1`. */
+  /** The display name, such as `Group 1`. */
   readonly name: string;
   readonly protocol: string;
   readonly voters: readonly string[];
@@ -374,133 +456,180 @@ export type GroupInfo = {
   readonly reign: number;
   readonly lastIndex: number;
   readonly commitIndex: number;
-  /** As whoever has decided most tells it. */
+  /** The most recently decided commands, from the node that has decided the most. */
   readonly decided: readonly string[];
   readonly nodes: { readonly [node: string]: NodeSummary };
   readonly pace: number;
   readonly paused: boolean;
   readonly faults: readonly FaultEntry[];
-  /** This tab's node takes part in it. */
+  /** True if this tab's node is a member of the group. */
   readonly own: boolean;
-  /** This tab looks at it. */
+  /** True if this tab is viewing the group. */
   readonly shown: boolean;
 };
 
-/** The protocol of every group: Raft where nothing is said. */
+/** The protocol and options that every group runs. The protocol defaults to Raft. */
 export type GroupOptions = { readonly protocol?: string; readonly options?: Json };
 
-/** Several runs at once, each with its own tabs, leader, faults and pace. Splitting and stopping are the host's. */
+/**
+ * Manages concurrent runs, each with its own tabs, leader, faults and speed. Splitting and stopping require
+ * `canControl`.
+ */
 export interface GroupsApi {
-  /** The groups that run, by their numbers. */
+  /** Returns the running groups, ordered by group number. */
   list(): readonly GroupInfo[];
   /**
-   * Starts groups of so many tabs each, as many as there are tabs for, or these: lists of node ids. Who is in none watches.
-   * Answers with their runs' ids.
+   * Starts groups and resolves to their run ids. `how` is either a group size, which forms as many groups as
+   * the tabs allow, or explicit lists of node ids. Tabs in no group become observers.
    */
   split(how: number | readonly (readonly string[])[], options?: GroupOptions): Promise<readonly string[]>;
-  /** Stops one group, or all of them. */
+  /** Stops one group, or all groups if `run` is omitted. */
   stop(run?: string): Promise<void>;
-  /** Makes this tab look at a group; without one at its own again, or the first. */
+  /**
+   * Switches this tab's view to a group. Without an argument, returns to the tab's own group or the first
+   * one.
+   */
   show(run?: string): void;
 }
 
-/** Tabs of the room. Appointing and dismissing are the host's; others get `not-host`. */
+/** Manages the room's members. Only the host can appoint and dismiss co-hosts; other tabs get `not-host`. */
 export interface MembersApi {
-  /** Makes a tab co-host: it may do all that the host may, but for appointing others and ending the room. */
+  /**
+   * Makes a tab a co-host. A co-host has the host's permissions, except appointing co-hosts and ending the
+   * room.
+   */
   appoint(node: string): Promise<void>;
   dismiss(node: string): Promise<void>;
   rename(node: string, name: string): Promise<void>;
-  /** Sends a tab away. It can't come back under the same key, unless it is let in again. */
+  /** Removes a tab from the room. It cannot rejoin with the same key unless it is readmitted. */
   remove(node: string): Promise<void>;
-  /** Lets a tab that was removed in again. */
+  /** Allows a removed tab to join again. */
   readmit(node: string): Promise<void>;
 }
 
-/** The chosen value, and the node that had proposed it. */
+/** The value that was chosen, and the node that proposed it. */
 export type Choice = { readonly value: Json; readonly by: string };
 
-/** `window.quorate`. Queries answer at once; actions reject with a `QuorateError`. */
+/**
+ * The type of `window.quorate`. Queries are synchronous; actions return a promise that rejects with a
+ * `QuorateError`.
+ */
 export interface QuorateApi {
   nodeId(): string;
   room(): RoomInfo;
   status(): Status;
-  /** Starts a protocol; answers with the run's id. */
+  /** Starts a protocol and resolves to the id of the new run. */
   start(options: StartOptions): Promise<string>;
-  /** Ends the run that this tab looks at, or the one that is named. So do all calls below that take a `run`. The host's. */
+  /** Stops a run. Here and in the methods below, `run` defaults to the run in view. Requires `canControl`. */
   stop(run?: string): Promise<void>;
-  /** Makes these nodes the voters: newcomers catch up first. Resolves once they are. The host's. */
+  /**
+   * Changes the voter set, letting new voters catch up first. Resolves when the change is complete. Requires
+   * `canControl`.
+   */
   reconfigure(voters: readonly string[], run?: string): Promise<void>;
-  /** Lets this voter lead. Resolves once it does. The host's. */
+  /** Transfers leadership to the given voter and resolves once it is the leader. Requires `canControl`. */
   transferLeadership(to: string, run?: string): Promise<void>;
   /**
-   * UNSAFE, for when a majority has gone for good: ends the run and begins a new one with the most advanced log that is left.
-   * Commands that were committed and are not in it are lost. Resolves with what was kept, once the nodes that are left vote. The host's.
+   * UNSAFE: recovers from the permanent loss of a majority by stopping the run and starting a new one from
+   * the most advanced surviving log. Committed commands that are missing from that log are lost. Resolves to
+   * a description of the recovered log once the surviving nodes are voters. Requires `canControl`.
    */
   salvage(run?: string): Promise<Salvaged>;
-  /** To the cluster that this tab takes part in, whatever it looks at. */
+  /** Submits a command to the cluster that this tab belongs to, regardless of which run is in view. */
   submit(command: Command): Promise<CommandResult>;
-  /** Opens this tab's session, as its first command would. So that one can be written at once, also where too few are left to decide anything. */
+  /**
+   * Opens this tab's session ahead of its first command. That command can then be appended to the log
+   * immediately, even if the cluster has lost its quorum.
+   */
   openSession(): Promise<void>;
-  /** Has another tab's node submit a command. Resolves once it was answered there; the answer shows in what the nodes tell. The host's and co-hosts'. */
+  /**
+   * Makes another tab's node submit a command, and resolves once that node has the result. The result appears
+   * only in the trace. Host and co-hosts only.
+   */
   submitAt(node: string, command: Command, run?: string): Promise<void>;
-  /** Has `told` called once what stands at `path`, or right below it, has changed. Resolves with what is there now. */
+  /**
+   * Calls `onChange` once when the value at `path`, or its list of children, changes. Resolves to the current
+   * contents.
+   */
   watch(path: string, told: (event: WatchEvent) => void, options?: WatchOptions): Promise<CommandResult>;
   /**
-   * Where the protocol is a broadcast: gives this value to every node of the run. Resolves with its name once this tab's
-   * node has taken it on; that a node delivers it is a trace event `delivery`.
+   * Broadcasts a value to every node, if the run uses a broadcast protocol. Resolves to the broadcast's id
+   * once this tab's node has accepted it. Each delivery appears as a `delivery` trace event.
    */
   broadcast(value: Json): Promise<BroadcastId>;
-  /** Where the protocol decides on one value of all that are proposed: proposes this one, and resolves with what was chosen. */
+  /**
+   * Proposes a value, if the run uses a single-value consensus protocol. Resolves to the value that was
+   * chosen.
+   */
   propose(value: Json): Promise<Choice>;
   history(): readonly HistoryLine[];
-  /** The verdict of all nodes' reports on the rules of a run; null where nothing runs, or nothing was judged. */
+  /**
+   * Returns the result of checking a run's invariants, or null if nothing is running or nothing has been
+   * checked yet.
+   */
   safety(run?: string): Safety | null;
   /**
-   * The trace events that this tab holds, or those after number `since` of them. Where the Stage is not shown, the first call begins to follow other
-   * nodes: call again.
+   * Returns the trace events that this tab holds, optionally skipping the first `since`. If the cluster view
+   * is not shown, the first call only subscribes to the other nodes' traces, so call it again.
    */
   trace(since?: number): readonly TraceEvent[];
   /**
-   * The nodes that have contradicted themselves, as far as this tab has heard: by two signed statements, which this tab has checked and anybody can
-   * (docs/evidence.md), or, where nothing is signed, by what two nodes say that it told them. In the order in which it came.
+   * Returns the evidence of equivocation that this tab has received, in order of arrival. Signed evidence has
+   * been verified by this tab and can be verified by anyone (see docs/evidence.md). Unsigned evidence
+   * consists only of two nodes' conflicting reports.
    */
   evidence(): readonly Evidence[];
-  /** The inputs of an instance of this tab's node, `server` if none is named: the protocol's Process can run them again. */
+  /**
+   * Returns the recorded inputs of a protocol instance (default `server`) on this tab's node. They can be
+   * replayed through the protocol's `Process`.
+   */
   inputs(instance?: string): Promise<InputRecording>;
   readonly faults: FaultsApi;
   readonly lies: LiesApi;
   readonly groups: GroupsApi;
   readonly members: MembersApi;
   readonly questions: QuestionsApi;
-  /** Says what students may do. The host's, and a co-host's. */
+  /** Sets what students are allowed to do. Host and co-hosts only. */
   permit(students: Students): Promise<void>;
-  /** Sets the words that everybody can say by one press. The host's, and a co-host's. */
+  /** Sets the preset values that anyone can submit with one click. Host and co-hosts only. */
   setWords(words: Words): Promise<void>;
-  /** Has every screen cover a word, wherever it stands. The host's, and a co-host's. */
+  /** Redacts a word wherever it appears, on every screen. Host and co-hosts only. */
   hideWord(word: string): Promise<void>;
-  /** Has them show it again. */
+  /** Stops redacting a word. */
   showWord(word: string): Promise<void>;
-  /** Ends the room for good: no tab that has heard of it revives it. The host's. */
+  /** Ends the room permanently. No tab that has received this change will revive the room. Host only. */
   endRoom(): Promise<void>;
-  /** This tab's node, or for host and co-hosts any. */
+  /** Crashes a node, by default this tab's. The host and co-hosts can crash any node. */
   crash(node?: string): Promise<void>;
   restart(node?: string): Promise<void>;
-  /** Tells everybody how a node lies, until the run ends. Host and co-hosts, and whoever's node it is. */
+  /**
+   * Makes a node's Byzantine behaviour public until the run ends. Allowed for the host, co-hosts and the
+   * node's own tab.
+   */
   reveal(node: string, run?: string): Promise<void>;
-  /** Ends all faults of a run, restarts what was crashed by button in it, resumes at the pace there was. */
+  /**
+   * Removes all faults from a run, restarts its manually crashed nodes, and resumes it at its previous speed.
+   */
   calm(run?: string): Promise<void>;
-  /** 1 is real time, 1/40 forty times slower. */
+  /**
+   * Sets the speed of cluster time: 1 is real time, and 1/40 is forty times slower. A value above 1 is
+   * inverted.
+   */
   readonly pace: { set(pace: number, run?: string): Promise<void> };
-  /** `reason`: what all screens say that it stands still for. */
+  /** Pauses a run. Every screen displays `reason` as the cause of the pause. */
   pause(run?: string, reason?: PauseReason): Promise<void>;
   resume(run?: string): Promise<void>;
-  /** Makes every tab give up its connection to the signaling server, which still serves pages. The host's. */
+  /**
+   * Disconnects every tab from the signaling server, which continues to serve the page. Requires
+   * `canControl`.
+   */
   stopIntroductions(): Promise<void>;
-  /** Makes every tab take it up again. The host's. */
+  /** Reconnects every tab to the signaling server. Requires `canControl`. */
   resumeIntroductions(): Promise<void>;
   /**
-   * While the lab is paused: lets one message be delivered or one timer fire, or lets all go on until somebody votes or
-   * commits. The first two resolve once it has happened, the last once the lab goes on. The host's.
+   * Advances a paused run by delivering one message, firing one timer, or running until a milestone such as a
+   * vote or commit. The first two resolve once the step has happened; the last resolves once the run has
+   * resumed. Requires `canControl`.
    */
   step(next: StepInput, run?: string): Promise<void>;
 }

@@ -3,14 +3,16 @@ import type { Action } from '@quorate/shared/scenario';
 import { VirtualStage } from '@quorate/shared/sim';
 import type { Json } from '@quorate/shared/store';
 
-/** The node that is the player's. */
+/** The id of the node whose role the learner plays in the quiz. */
 export const you: NodeId = 'n1';
 const nodes = 5;
-/** Disks and links. */
+/** Time allowed for the nodes to open their disks and links. */
 const openWithinMs = 100;
 const settleMsMax = 1_000;
 
-/** A message that has reached your node, what was seen there before, and what the node's Process has answered. */
+/**
+ * A message delivered to the learner's node, the node's state just before it, and the protocol's real answer.
+ */
 export type Arrival<Message, Seen> = {
   readonly from: NodeId;
   readonly message: Message;
@@ -22,7 +24,7 @@ type Delivered<Message, Seen> = Omit<Arrival<Message, Seen>, 'answer'> & {
   readonly effects: readonly Effect<Message>[];
 };
 
-/** Five production nodes in virtual time, where nothing happens but what a scene wants. */
+/** A cluster of five production nodes in virtual time, which quiz scenarios drive step by step. */
 export class Cluster<
   State extends { readonly self: NodeId },
   Message extends { readonly type: string },
@@ -31,10 +33,10 @@ export class Cluster<
   protected readonly stage: VirtualStage;
   readonly #protocol: Protocol<State, unknown, Message, unknown>;
   #nodes: readonly NodeId[] = [];
-  /** Null while nobody wants to know. */
+  /** The deliveries captured so far, or null while not capturing. */
   #delivered: Delivered<Message, Seen>[] | null = null;
 
-  /** `look`: what is to be remembered of your node's state. */
+  /** `snapshot` extracts the part of the learner's node's state that is captured with each message. */
   constructor(protocol: Protocol<State, unknown, Message, unknown>, look: (state: State) => Seen) {
     const { server } = protocol.instances;
     const step: typeof server.process.step = (state, event) => {
@@ -59,7 +61,7 @@ export class Cluster<
     return this.#nodes;
   }
 
-  /** All but yours. */
+  /** All nodes except the learner's. */
   get others(): readonly NodeId[] {
     return this.#nodes.filter((node) => node !== you);
   }
@@ -69,12 +71,12 @@ export class Cluster<
     await this.pass(openWithinMs);
   }
 
-  /** From now on messages from the first of each pair to the second are lost, and no others. */
+  /** Cuts exactly the given directed links, and heals all others. */
   async cut(...links: readonly (readonly [from: NodeId, to: NodeId])[]): Promise<void> {
     await this.stage.act({ type: 'setCuts', cuts: links.map(([from, to]) => ({ from, to })) });
   }
 
-  /** Holds back messages of this kind, or does something with the first that was. */
+  /** Holds back messages of one kind, or delivers or duplicates the first held message of that kind. */
   async post(
     type: 'hold' | 'deliver' | 'copy',
     kind: string,
@@ -86,17 +88,20 @@ export class Cluster<
     await this.stage.act(action);
   }
 
-  /** Until nothing is under way. */
+  /** Runs until no messages are in flight. */
   async settle(): Promise<void> {
     const isQuiet = await this.stage.settle(this.stage.nowMs + settleMsMax);
-    assert(isQuiet && this.stage.fall === null, 'a scene comes to rest, and breaks no rule');
+    assert(isQuiet && this.stage.fall === null, 'a quiz scenario must settle without violating an invariant');
   }
 
   protected async pass(ms: number): Promise<void> {
     await this.stage.run(this.stage.nowMs + ms, () => false);
   }
 
-  /** All that reaches your node of what is done now, and what its Process does about each. */
+  /**
+   * Runs an action until the cluster settles, and returns every message delivered to the learner's node with
+   * the resulting effects.
+   */
   protected async watch(deed: () => Promise<void> | void): Promise<readonly Delivered<Message, Seen>[]> {
     const delivered: Delivered<Message, Seen>[] = [];
     this.#delivered = delivered;
@@ -106,7 +111,10 @@ export class Cluster<
     return delivered;
   }
 
-  /** The first message of this type that comes from somebody of what is done now. */
+  /**
+   * Runs an action and returns the first message of this type that `from` delivers to the learner's node,
+   * with the node's answer.
+   */
   async heard(
     type: Message['type'],
     from: NodeId,
@@ -114,13 +122,13 @@ export class Cluster<
   ): Promise<Arrival<Message, Seen>> {
     const delivered = await this.watch(deed);
     const found = delivered.find((each) => each.from === from && each.message.type === type);
-    assert(found !== undefined, `a scene brings you ${type}`);
+    assert(found !== undefined, `the scenario must deliver a ${type} message to the learner's node`);
     const { effects, ...arrival } = found;
     const answers = effects.flatMap((effect) =>
       effect.type === 'send' && effect.to === from ? [this.#protocol.describe(effect.message).answer] : [],
     );
     const [answer] = answers;
-    assert(answer !== undefined, 'what is asked of a node is answered');
+    assert(answer !== undefined, "the learner's node must reply to the request");
     return { ...arrival, answer };
   }
 }

@@ -1,13 +1,16 @@
 import { type RandomState, shuffled } from '@quorate/shared/core';
 
-/** Of each answer so many, at most. */
+/** Maximum number of questions whose answer is yes, and likewise no. */
 const stopsOfEach = 4;
-/** Short enough for five of them beside each other on a phone. */
+/** Example values, short enough that five fit side by side on a phone. */
 const words = 'tea rice soup pizza cake bread tofu corn jam milk plums beans pasta eggs honey salad'.split(
   ' ',
 );
 
-/** Some scenes of each kind, in an order of their own, by their names. Those of `always` take places of the accepted. */
+/**
+ * Returns a shuffled selection of scenario names, with up to four each from `accepted` and `refused`.
+ * Scenarios in `always` are always included, in place of accepted ones.
+ */
 export function drawScenes<Scene extends string>(
   random: RandomState,
   accepted: { readonly [scene in Scene]?: unknown },
@@ -18,7 +21,7 @@ export function drawScenes<Scene extends string>(
   return shuffled(random, [...always, ...some(accepted).slice(always.length), ...some(refused)]);
 }
 
-/** Words to be said: none comes again soon. */
+/** Returns a function that cycles through the example values in a shuffled order. */
 export function drawWords(random: RandomState): () => string {
   const menu = shuffled(random, words);
   let said = 0;

@@ -3,7 +3,7 @@ import { playRaft, type RaftStop } from './raft/stops.js';
 
 export type { PaxosStop, RaftStop, WordStop };
 
-/** A message at your node whose answer is a decision, and what the protocol has answered. */
+/** One quiz question: a message that the learner's node must respond to, and the protocol's real response. */
 export type Stop = RaftStop | PaxosStop | WordStop;
 export type NodeProtocol = Stop['protocol'];
 
@@ -12,7 +12,10 @@ const playedBy: { readonly [protocol in NodeProtocol]: (seed: number) => Promise
   paxos: playPaxos,
 };
 
-/** Plays a run, the same for equal seeds, and answers with the moments at which it stops at your node: eight at most. */
+/**
+ * Runs the protocol in a simulation and returns up to eight quiz questions from it. The same seed gives the
+ * same questions.
+ */
 export function playStops(protocol: NodeProtocol, seed: number): Promise<readonly Stop[]> {
   return playedBy[protocol](seed);
 }

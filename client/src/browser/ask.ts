@@ -1,4 +1,4 @@
-/** What the page needs, and this browser does not give: it says no, or it says nothing. */
+/** Thrown when a browser API that the page needs rejects a request or does not respond. */
 export class BrowserError extends Error {
   override readonly name = 'BrowserError';
   readonly code: 'browser-refused' | 'browser-silent';
@@ -6,8 +6,8 @@ export class BrowserError extends Error {
   constructor(code: BrowserError['code'], cause?: unknown) {
     super(
       code === 'browser-refused'
-        ? `This browser refuses what a node needs: ${cause instanceof Error ? cause.message : String(cause)}`
-        : 'This browser does not answer.',
+        ? `This browser denied access to a feature that the node needs: ${cause instanceof Error ? cause.message : String(cause)}`
+        : 'The browser did not respond.',
       { cause },
     );
     this.code = code;

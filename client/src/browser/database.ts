@@ -1,25 +1,25 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import { ask } from './ask.js';
 
-/** A database of this browser, open from its first use on. */
+/** An IndexedDB database that is opened on first use. */
 export class Database<Schema extends DBSchema> {
   readonly #open: () => Promise<IDBPDatabase<Schema>>;
   #opened: Promise<IDBPDatabase<Schema>> | null = null;
 
-  /** `create` makes its stores. */
+  /** `create` is called to create the object stores when the database does not exist yet. */
   constructor(name: string, create: (database: IDBPDatabase<Schema>) => void) {
     this.#open = async () =>
       openDB<Schema>(name, 1, {
         upgrade: create,
-        // Someone clears this browser's storage: don't stand in the way.
+        // The browser's storage is being cleared. Close the connection so as not to block that.
         blocking: () => this.#forget(),
         terminated: () => this.#forget(),
       });
   }
 
   /**
-   * Does some work, and once more on a new connection where it fails: the browser may have closed this one, or undone what was under way. So
-   * the work must do no harm when it is done twice. Throws `BrowserError`.
+   * Runs `work` and, if it fails, retries it once on a new connection, because the browser may have closed
+   * the connection or aborted the transaction. `work` must therefore be idempotent. Throws `BrowserError`.
    */
   use<Answer>(work: (database: IDBPDatabase<Schema>) => Promise<Answer>): Promise<Answer> {
     return ask(

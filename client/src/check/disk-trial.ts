@@ -1,10 +1,10 @@
 import { inTime } from '../browser/index.js';
 import { reloadIfOutdated } from '../outdated.js';
 
-/** The worker's script comes over the network that is being checked. */
+/** The timeout is long because the worker's script loads over the network under test. */
 const withinMs = 30_000;
 
-/** Whether a worker can write to a node's disk in this browser, and read it again. */
+/** Checks whether a worker can write to node storage and read the data back in this browser. */
 export async function tryDisk(): Promise<'ok' | 'failed'> {
   let worker: Worker | undefined;
   const answer = new Promise<void>((resolve, reject) => {
@@ -16,9 +16,9 @@ export async function tryDisk(): Promise<'ok' | 'failed'> {
     await inTime(answer, withinMs);
     return 'ok';
   } catch (cause) {
-    // After an upgrade the worker's script is gone, which says nothing about the disk.
+    // After a server upgrade the worker's script no longer exists, which is not a disk failure.
     await reloadIfOutdated();
-    console.warn('The disk does not work:', cause);
+    console.warn('The disk check failed:', cause);
     return 'failed';
   } finally {
     worker?.terminate();

@@ -1,41 +1,56 @@
 import * as v from 'valibot';
 
-/** A century: no clock is further off, and any number below it can be said in words. */
+/**
+ * Upper bound on a reported clock offset: one century, which is beyond any real offset and can still be
+ * formatted.
+ */
 const clockAheadMaxMs = 100 * 365 * 86_400_000;
 
-/** What a phone has found out. `untried`: the other side could not take part, so nothing was learnt about the network. */
+/**
+ * The results of the network check on one phone. `untried` means that the peer could not take part, so the
+ * probe says nothing about the network.
+ */
 export const FindingsSchema = v.object({
-  /** How the signaling server is reached. */
+  /** The transport used to reach the signaling server. */
   server: v.picklist(['websocket', 'polling']),
-  /** A data channel to the host's page, without TURN. */
+  /** Whether a data channel to the host works without TURN. */
   direct: v.picklist(['ok', 'failed', 'no-webrtc', 'untried']),
-  /** The same to another phone: a network may keep phones apart, and let all of them reach a laptop on a cable. */
+  /**
+   * Whether a direct data channel to another phone works. A network may isolate phones from each other while
+   * letting them reach a wired laptop.
+   */
   neighbour: v.picklist(['ok', 'failed', 'untried']),
-  /** A data channel to the host's page, by relay candidates alone. */
+  /** Whether a data channel to the host works with TURN candidates only. */
   turn: v.picklist(['ok', 'failed', 'no-webrtc', 'untried', 'not-set-up']),
-  /** A packet to the host's page and back, through the signaling server. */
+  /** Whether a packet makes a round trip to the host through the signaling server's relay. */
   relay: v.picklist(['ok', 'failed', 'off']),
   disk: v.picklist(['ok', 'failed']),
-  /** By how much this clock is ahead of the host's at least; negative where it is behind. */
+  /** Lower bound on how far this clock is ahead of the host's. It is negative if the clock is behind. */
   clockAheadMs: v.pipe(v.number(), v.minValue(-clockAheadMaxMs), v.maxValue(clockAheadMaxMs)),
-  /** Wake Lock. */
+  /** Whether the Screen Wake Lock API can keep the screen on. */
   screen: v.picklist(['ok', 'refused', 'missing', 'needs-https']),
 });
 
 export type Findings = v.InferOutput<typeof FindingsSchema>;
 
-/** Findings so far: what is missing is still being tried. */
+/** The results so far. A missing field means that its probe is still running. */
 export type SoFar = { readonly [Key in keyof Findings]?: Findings[Key] | undefined };
 
 export function isComplete(found: SoFar): found is Findings {
   return v.is(FindingsSchema, found);
 }
 
-/** One question about the host's clock: when it was asked and answered by this clock, and what the host's said in between. */
+/**
+ * One round trip for comparing clocks: the local send time, the host's time in the reply, and the local
+ * receive time.
+ */
 export type ClockSample = { readonly askedMs: number; readonly hostMs: number; readonly answeredMs: number };
 
-/** The least difference between the two clocks that explains the samples: a slow network is never taken for a wrong clock. */
-export function clockAheadMs(samples: readonly ClockSample[]): number {
+/**
+ * Returns the smallest clock offset that is consistent with the samples, so that network latency is never
+ * mistaken for an offset.
+ */
+export function estimateClockOffsetMs(samples: readonly ClockSample[]): number {
   const ahead = Math.max(0, ...samples.map(({ askedMs, hostMs }) => askedMs - hostMs));
   const behind = Math.min(0, ...samples.map(({ answeredMs, hostMs }) => answeredMs - hostMs));
   return Math.max(-clockAheadMaxMs, Math.min(clockAheadMaxMs, ahead + behind));

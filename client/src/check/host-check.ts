@@ -9,7 +9,7 @@ import type { Places } from './places.js';
 import { echoPackets } from './relay-trial.js';
 import { type Trouble, troubleOf } from './trouble.js';
 
-/** A check that phones can come to. */
+/** A running network check that phones can join. */
 export type Opened = {
   readonly code: string;
   readonly places: Places;
@@ -17,14 +17,17 @@ export type Opened = {
   readonly hasRelay: boolean;
 };
 
-/** The host's side of a check: it opens a room of its own at the server, is the other end of each phone's trials, and lists what they report. */
+/**
+ * The host's side of the network check. It opens a dedicated room, acts as the peer for each phone's probes,
+ * and collects the phones' reports.
+ */
 export class HostCheck {
   readonly #list = new PhoneList();
   readonly phones = this.#list.phones;
   readonly opened = signal<Opened | null>(null);
   readonly trouble = signal<Trouble | null>(null);
 
-  /** `found` resolves once `signaling` knows where the server is. */
+  /** `found` resolves once `signaling` has been given the server's URL. */
   constructor(signaling: Signaling, nodeId: string, found: Promise<ReadonlySignal<Places>>) {
     const messages = new Messages(signaling);
     new LinkTrials(messages, () => signaling.iceServers);
@@ -46,7 +49,7 @@ export class HostCheck {
     const { code } = await signaling.open(memberNames.host, nodeId);
     const follow = (): void => {
       this.trouble.value = signaling.state === 'online' ? null : 'no-server';
-      // A server that is started again may have other options.
+      // A restarted server may have different options.
       this.opened.value = {
         code,
         places: places.value,

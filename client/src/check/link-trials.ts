@@ -9,17 +9,21 @@ import type { Message, Messages } from './messages.js';
 import { isSame, trialBytes } from './trial-bytes.js';
 
 type Way = 'direct' | 'turn';
-/** `untried`: the other side made no connection, so the network is not to blame. */
+/**
+ * The result of a link probe. `untried` means that the peer never answered, so the network is not at fault.
+ */
 export type Outcome = 'ok' | 'failed' | 'untried';
 
-/** Links come up within a second or two where they can, also by TURN over TCP. */
+/** Timeout of one probe. A working link opens within a second or two, even through TURN over TCP. */
 const trialMs = 12_000;
-/** Connections held for others at once. Browsers count them, and refuse more at some hundreds. */
+/**
+ * Maximum number of incoming probe connections at once. Browsers allow only a few hundred peer connections.
+ */
 const answeringMax = 128;
 
 export const hasWebRtc = (): boolean => typeof RTCPeerConnection !== 'undefined';
 
-/** The ICE servers that this way uses: TURN alone, or none of it. */
+/** Filters the ICE servers for a path: only TURN servers for `turn`, and all others for `direct`. */
 export function serversFor(way: Way, iceServers: readonly IceServer[]): IceServer[] {
   return iceServers
     .map((server) => ({
@@ -29,9 +33,12 @@ export function serversFor(way: Way, iceServers: readonly IceServer[]): IceServe
     .filter(({ urls }) => urls.length > 0);
 }
 
-/** Tries data channels to other pages, made as the links of a room are, and answers the trials of others. */
+/**
+ * Probes data channels to other pages, using the same connection code as a real room, and answers their
+ * probes.
+ */
 export class LinkTrials {
-  /** By caller and way. */
+  /** Incoming probe connections, keyed by caller and path. */
   readonly #answering = new Map<string, { readonly number: number; readonly connection: Connection }>();
   #trials = 0;
 
@@ -44,7 +51,10 @@ export class LinkTrials {
     });
   }
 
-  /** Tries this way alone to that member, twice where it has to: one failure may be that of a busy page, and is no reason to blame a network. */
+  /**
+   * Probes one path to a member. A failed probe is retried once, because a busy page can cause a single
+   * failure.
+   */
   async try(to: string, way: Way): Promise<Outcome> {
     const first = await this.#tryOnce(to, way);
     if (first === 'ok') return first;
@@ -52,7 +62,7 @@ export class LinkTrials {
     return second === 'untried' ? first : second;
   }
 
-  /** Sends bytes, and waits for them to come back. */
+  /** Opens a connection, sends a payload and waits for its echo. */
   #tryOnce(to: string, way: Way): Promise<Outcome> {
     const number = ++this.#trials;
     const sent = trialBytes();

@@ -1,9 +1,12 @@
 import type { Member } from '@quorate/shared/wire';
 
-/** The names of a check's members at the server. Phones know the host by its name. */
+/** The member names used in a network check room. Phones identify the host by its name. */
 export const memberNames = { host: 'Check: host', phone: 'Check: phone' } as const;
 
-/** Whether the room that `self` has come into is a check. A student who takes such a name can't make a lesson look like one. */
+/**
+ * Whether the room that `self` has joined is a network check. Every other member must be the check's host or
+ * a watcher, so a student cannot disguise a real room by taking the host's name.
+ */
 export function isCheck(members: readonly Member[], self: string): boolean {
   const others = members.filter(({ nodeId }) => nodeId !== self);
   return (

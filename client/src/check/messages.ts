@@ -5,23 +5,33 @@ import { FindingsSchema } from './findings.js';
 
 const way = v.picklist(['direct', 'turn']);
 
-/** What the pages of a check tell each other, as signals. A signal's generation numbers a question or a trial, and its answers repeat it. */
+/**
+ * The messages of a network check, which are sent as signals. The signal's generation field identifies the
+ * request or probe, and replies echo it.
+ */
 const MessageSchema = v.variant('kind', [
-  /** To the host. `device` stays the same when a phone loads the page again, and no other phone learns it. */
+  /**
+   * A phone's report to the host. `device` is stable across reloads and is never shared with other phones.
+   */
   v.object({
     kind: v.literal('report'),
     device: NodeIdSchema,
     browser: v.pipe(v.string(), v.regex(/^(Chrome|Edge|Firefox|Safari|other)\/(phone|tablet|laptop)$/)),
     found: v.partial(FindingsSchema),
   }),
-  /** Its answer: the host's clock, the phone's number in the list (null: it is full), and another phone to try. */
+  /**
+   * The host's reply: its current time, the phone's number in the list (null if the list is full), and
+   * another phone to probe.
+   */
   v.object({
     kind: v.literal('noted'),
     nowMs: v.pipe(v.number(), v.finite()),
     number: v.nullable(v.pipe(v.number(), v.safeInteger())),
     neighbour: v.nullable(NodeIdSchema),
   }),
-  /** A description or candidate of whoever begins a trial, and one of the other side. */
+  /**
+   * An SDP description or ICE candidate from the probe's initiator (`calling`) or from its peer (`called`).
+   */
   v.object({ kind: v.literal('calling'), way, signal: v.unknown() }),
   v.object({ kind: v.literal('called'), signal: v.unknown() }),
 ]);
@@ -30,10 +40,13 @@ export type Message = v.InferOutput<typeof MessageSchema>;
 export type Report = Extract<Message, { kind: 'report' }>;
 export type Noted = Extract<Message, { kind: 'noted' }>;
 
-/** A check takes some 20 messages, and one for each candidate. */
+/** Per-sender rate limit. A check needs about 20 messages, plus one for each ICE candidate. */
 const budget = { messagesMax: 200, messagesPerSecond: 10 };
 
-/** The messages of a check. What is malformed, or beyond its sender's budget, is dropped. */
+/**
+ * Sends and receives network check messages over signaling. It drops malformed messages and those over the
+ * sender's rate limit.
+ */
 export class Messages {
   readonly #listeners = new Listeners<[from: string, number: number, message: Message]>();
   readonly on = this.#listeners.add;
@@ -47,9 +60,9 @@ export class Messages {
     });
   }
 
-  /** Whoever waits for an answer has a time limit, so a message that the server refuses is only logged. */
+  /** Sends a message. A failure is only logged, because every caller that expects a reply has a timeout. */
   send(to: string, number: number, message: Message): void {
-    // Findings that are still undefined are no JSON.
+    // The JSON round trip removes results that are still undefined.
     const data: Json = JSON.parse(JSON.stringify(message));
     this.signaling.signal(to, number, data).catch((cause: unknown) => console.warn('Not sent:', cause));
   }

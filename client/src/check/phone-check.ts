@@ -2,7 +2,7 @@ import { type ReadonlySignal, signal } from '@preact/signals';
 import { inTime } from '../browser/index.js';
 import type { Signaling } from '../mesh/index.js';
 import { tryDisk } from './disk-trial.js';
-import { type ClockSample, clockAheadMs, type SoFar } from './findings.js';
+import { type ClockSample, estimateClockOffsetMs, type SoFar } from './findings.js';
 import { hasWebRtc, LinkTrials, serversFor } from './link-trials.js';
 import { memberNames } from './members.js';
 import { Messages, type Noted } from './messages.js';
@@ -11,32 +11,39 @@ import { type Trouble, troubleOf } from './trouble.js';
 
 export type ThisPhone = {
   readonly nodeId: string;
-  /** The same each time that this browser loads the page. */
+  /** An id that stays the same across page loads in this browser. */
   readonly device: string;
   readonly browser: string;
-  /** It may change at any time: Safari keeps the screen on from the first touch. */
+  /**
+   * The wake lock result. It can change at any time, because Safari grants the lock only after the first
+   * touch.
+   */
   readonly screen: ReadonlySignal<SoFar['screen']>;
 };
 
 const clockSamples = 3;
 
 /**
- * A phone's side of a check. It tries everything when it meets the host, and again whenever one of the two is back at the server, which may have
- * other options by then. Each finding goes to the host as a signal, so it gets there wherever the server is reached.
+ * A phone's side of the network check. It runs all probes when it finds the host, and again whenever either
+ * side reconnects, since the server's options may have changed. Results are sent to the host through
+ * signaling, so they arrive even if WebRTC fails.
  */
 export class PhoneCheck {
   readonly found = signal<SoFar>({});
-  /** Its number in the host's list. */
+  /** This phone's number in the host's list. */
   readonly number = signal<number | null>(null);
   readonly trouble = signal<Trouble | null>(null);
   readonly #messages: Messages;
   readonly #links: LinkTrials;
   readonly #tryRelay: ReturnType<typeof relayTrial>;
-  /** The round of trials that counts. One that loses the server or the host is given up: its trials would fail for that alone. */
+  /**
+   * The current round of probes. A round is abandoned if the server or the host is lost, because its probes
+   * would fail for that reason alone.
+   */
   #round: { readonly host: string } | null = null;
   #reports = 0;
 
-  /** `serverFound` resolves once `signaling` knows where the server is. */
+  /** `serverFound` resolves once `signaling` has been given the server's URL. */
   constructor(
     private readonly signaling: Signaling,
     code: string,
@@ -64,7 +71,7 @@ export class PhoneCheck {
     });
     const host = members.find(({ name }) => name === memberNames.host)?.nodeId;
     if (host === undefined) {
-      // It may be the code of a lesson, where this page would be a tab that never links.
+      // The code may belong to a normal room, where this page would appear as a tab that never connects.
       this.trouble.value = 'no-check';
       return signaling.leave();
     }
@@ -100,7 +107,7 @@ export class PhoneCheck {
         tryDisk().then((disk) => note({ disk })),
       ]);
     } catch (cause) {
-      console.warn('The host does not answer:', cause);
+      console.warn('The host did not respond:', cause);
       if (this.#round === round) this.#giveUp('no-host');
     }
   }
@@ -113,7 +120,7 @@ export class PhoneCheck {
       samples.push({ askedMs, hostMs, answeredMs: Date.now() });
       this.number.value = number;
     }
-    return clockAheadMs(samples);
+    return estimateClockOffsetMs(samples);
   }
 
   async #tryDirect(host: string, note: (found: SoFar) => void): Promise<void> {
@@ -136,14 +143,14 @@ export class PhoneCheck {
     this.#report(round.host);
   }
 
-  /** Answers with the report's number. */
+  /** Sends the current results to the host and returns the report's number. */
   #report(host: string): number {
     const { device, browser } = this.phone;
     this.#messages.send(host, ++this.#reports, { kind: 'report', device, browser, found: this.found.peek() });
     return this.#reports;
   }
 
-  /** Reports, and waits for the host's answer. Rejects where none comes. */
+  /** Sends a report and waits for the host's reply. Rejects on timeout. */
   #ask(host: string): Promise<Noted> {
     const asked = this.#report(host);
     let stopListening = (): void => undefined;

@@ -9,7 +9,7 @@ function report(device: string, found: SoFar = {}): Report {
   return { kind: 'report', device: device.padStart(16, 'd'), browser: 'Chrome/phone', found };
 }
 
-it('a phone keeps its line when it leaves, and what it had found until it finds otherwise', () => {
+it('keeps a phone’s row after it leaves, and merges new results when it returns', () => {
   const list = new PhoneList();
   list.note('ann', report('a', { disk: 'failed', relay: 'ok' }));
   list.note('bob', report('b'));
@@ -22,7 +22,7 @@ it('a phone keeps its line when it leaves, and what it had found until it finds 
   ]);
 });
 
-it('a member has one line, and the list has an end', () => {
+it('allows one row per member and limits the number of rows', () => {
   const list = new PhoneList();
   expect([list.note('eve', report('a')), list.note('eve', report('b'))]).toEqual([1, null]);
   for (let at = 0; at < 1_000; at++) list.note(`eve ${at}`, report(String(at)));
@@ -30,7 +30,7 @@ it('a member has one line, and the list has an end', () => {
   expect(list.note('eve', report('a'))).toBe(1);
 });
 
-it('a phone is given a neighbour that is here, and whose own links work', () => {
+it('picks a connected phone whose direct link works as the neighbour to probe', () => {
   const list = new PhoneList();
   list.note('ann', report('a', { direct: 'ok' }));
   expect(list.neighbourOf('ann')).toBeNull();
@@ -41,7 +41,7 @@ it('a phone is given a neighbour that is here, and whose own links work', () => 
   expect(list.neighbourOf('bob')).toBe('ann');
 });
 
-it('what is no report is dropped, and a flood takes nobody else’s turn', () => {
+it('drops malformed reports and rate-limits each sender separately', () => {
   const signals = new Listeners<[from: string, generation: number, data: Json]>();
   const heard: string[] = [];
   new Messages({ onSignal: signals.add, signal: () => Promise.resolve() }).on((from) => heard.push(from));

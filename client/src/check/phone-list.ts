@@ -3,31 +3,34 @@ import { signalingLimits } from '@quorate/shared/wire';
 import type { SoFar } from './findings.js';
 import type { Report } from './messages.js';
 
-/** A line of the host's list. All of it but the number is the phone's own word. */
+/** One row in the host's list of phones. The browser and results are self-reported by the phone. */
 export type Phone = {
   readonly number: number;
-  /** As `Chrome/phone`. */
+  /** The browser and device type, such as `Chrome/phone`. */
   readonly browser: string;
   readonly found: SoFar;
-  /** Its page is open now. */
+  /** Whether the phone's page is currently connected. */
   readonly isHere: boolean;
 };
 
 type Line = Phone & { readonly member: string };
 
-/** What phones have reported. A phone keeps its line when it leaves, and has the same one when it comes back. */
+/** The host's list of phone reports. A phone's row stays after it leaves and is reused when it returns. */
 export class PhoneList {
   readonly phones = signal<readonly Phone[]>([]);
-  /** By device. */
+  /** The rows, keyed by device id. */
   readonly #lines = new Map<string, Line>();
 
-  /** Answers with the phone's number; with null where the list is full, or this member has spoken for another device. */
+  /**
+   * Records a report and returns the phone's number. Returns null if the list is full or the member has
+   * already reported for another device.
+   */
   note(member: string, { device, browser, found }: Report): number | null {
     const known = this.#lines.get(device);
     if (known === undefined && this.#lines.size >= signalingLimits.membersMax) return null;
     for (const [other, line] of this.#lines) if (line.member === member && other !== device) return null;
     const number = known?.number ?? this.#lines.size + 1;
-    // A second check that is broken off leaves what the first has found.
+    // Merge the results, so that an interrupted second check keeps those of the first.
     this.#lines.set(device, { number, browser, found: { ...known?.found, ...found }, isHere: true, member });
     this.#show();
     return number;
@@ -39,7 +42,10 @@ export class PhoneList {
     this.#show();
   }
 
-  /** The newest other phone whose own links are not known to fail: a trial with it is about what lies between the two. */
+  /**
+   * Returns the newest other connected phone whose direct link to the host did not fail, or null if there is
+   * none. A probe to that phone tests only the network between the two.
+   */
   neighbourOf(member: string): string | null {
     const fits = ({ isHere, found }: Line) => isHere && (found.direct === 'ok' || found.direct === 'untried');
     return [...this.#lines.values()].findLast((line) => line.member !== member && fits(line))?.member ?? null;

@@ -1,21 +1,26 @@
-/** Where phones find the check. */
+/** The addresses that phones use to join a network check. */
 export type Places = {
-  /** The check's page, without a query. */
+  /** URL of the check page, without a query string. */
   readonly page: URL;
-  /** The signaling server. */
+  /** URL of the signaling server. */
   readonly server: URL;
-  /** Other addresses of the server's machine, which may be in another network. */
+  /** Other addresses of the server's machine, which may be on other networks. */
   readonly others: readonly string[];
-  /** The server has no name, so it most likely runs on the teacher's laptop. */
+  /**
+   * Whether the server is addressed by IP or loopback, which suggests that it runs on the teacher's laptop.
+   */
   readonly isLaptop: boolean;
 };
 
-/** Whether this address means another machine to whoever else opens it. */
+/** Whether a URL has a loopback or wildcard host, so that it does not work from other machines. */
 export function isLoopback({ hostname }: URL): boolean {
   return /^((.+\.)?localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/.test(hostname);
 }
 
-/** The host's own addresses for page and server, or, where those are of loopback, the server's first address in the network. */
+/**
+ * Returns the page and server URLs to give to phones. If the server's URL is a loopback address, its first
+ * LAN address is used instead.
+ */
 export function placesOf(pageUrl: string, serverUrl: string, lanAddresses: readonly string[]): Places {
   const page = new URL(pageUrl);
   const server = new URL(serverUrl);

@@ -1,11 +1,14 @@
 import { type PacketPort, PeerBudgets } from '../mesh/index.js';
 import { isSame, trialBytes } from './trial-bytes.js';
 
-/** The server may drop any packet, so it is sent again. */
+/** The relay may drop packets, so the probe resends at this interval. */
 const againMs = 1_000;
 const packetsMax = 10;
 
-/** Has the host's page send each packet back, but no more than a trial needs: its own share of the relay is bounded. */
+/**
+ * Echoes relay packets back to their senders. Echoes are rate-limited per sender, so that one phone cannot
+ * use up the host's relay quota.
+ */
 export function echoPackets(port: PacketPort): void {
   const budgets = new PeerBudgets({ messagesMax: 2 * packetsMax, messagesPerSecond: 1 });
   port.onPacket((from, packet) => {
@@ -13,7 +16,9 @@ export function echoPackets(port: PacketPort): void {
   });
 }
 
-/** Makes the function that tries whether a packet gets to a member and back, through the server. */
+/**
+ * Returns a function that tests whether a packet makes a round trip to a member through the server's relay.
+ */
 export function relayTrial(port: PacketPort): (to: string) => Promise<'ok' | 'failed'> {
   let onPacket: (from: string, packet: Uint8Array) => void = () => undefined;
   port.onPacket((from, packet) => onPacket(from, packet));

@@ -5,7 +5,7 @@ import { type Rule, rulesOf } from './rules.js';
 const lan = ['http://192.168.1.20:3000', 'http://10.8.0.2:3000'];
 const lines = (rules: readonly Rule[]) => rules.map(({ purpose, to, ports }) => `${purpose} ${to} ${ports}`);
 
-it('phones are sent to the laptop’s address in the network, and its ports are named', () => {
+it('replaces localhost with the laptop’s LAN address and lists the required ports', () => {
   const places = placesOf('http://localhost:3000/check/?host=1', 'http://localhost:3000', lan);
   expect(places.page.href).toBe('http://192.168.1.20:3000/check/');
   expect(places).toMatchObject({ others: ['10.8.0.2'], isLaptop: true });
@@ -17,7 +17,7 @@ it('phones are sent to the laptop’s address in the network, and its ports are 
   ]);
 });
 
-it('a school’s server keeps its name, a copy of the page is named too, and each host of TURN once', () => {
+it('keeps a server’s hostname, and lists a separately hosted page and each TURN host once', () => {
   const places = placesOf('https://school.example/quorate/check/', 'https://signal.example:8443', lan);
   expect(places.page.href).toBe('https://school.example/quorate/check/');
   expect(places).toMatchObject({ others: [], isLaptop: false });

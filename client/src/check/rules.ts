@@ -1,16 +1,16 @@
 import type { IceServer } from '@quorate/shared/wire';
 import type { Places } from './places.js';
 
-/** What a firewall has to let through from the class's devices. */
+/** Traffic from the students' devices that a firewall must allow. */
 export type Rule = {
   readonly purpose: 'server' | 'page' | 'stun' | 'direct' | 'mdns' | 'turn';
-  /** A name or an address; null for the other devices of the class. */
+  /** The destination hostname or address, or null for other devices in the class. */
   readonly to: string | null;
-  /** Each with its protocol: `UDP 3478`. */
+  /** Ports with their protocol, such as `UDP 3478`. */
   readonly ports: readonly string[];
 };
 
-/** RFC 7064 and RFC 7065. */
+/** Matches STUN and TURN URLs (RFC 7064 and RFC 7065). */
 const iceUrl = /^(stun|turn)(s?):(\[[^\]]+\]|[^:?]+)(?::(\d+))?(?:\?transport=(udp|tcp))?$/;
 
 function webRule(purpose: Rule['purpose'], { hostname, port, protocol }: URL): Rule {
@@ -18,7 +18,7 @@ function webRule(purpose: Rule['purpose'], { hostname, port, protocol }: URL): R
   return { purpose, to: hostname, ports: [`TCP ${port || (isSecure ? 443 : 80)}`] };
 }
 
-/** One rule for each host of these ICE servers. */
+/** Returns one rule for each distinct host among the STUN or TURN servers. */
 function iceRules(purpose: 'stun' | 'turn', iceServers: readonly IceServer[]): Rule[] {
   const ports = new Map<string, Set<string>>();
   for (const url of iceServers.flatMap(({ urls }) => urls)) {
@@ -31,12 +31,15 @@ function iceRules(purpose: 'stun' | 'turn', iceServers: readonly IceServer[]): R
   return [...ports].map(([to, each]) => ({ purpose, to, ports: [...each] }));
 }
 
-/** All that a lesson at these places uses. What it can't do without comes first. */
+/**
+ * Lists the firewall rules for a class that uses these addresses and ICE servers, with the essential ones
+ * first.
+ */
 export function rulesOf({ page, server }: Places, iceServers: readonly IceServer[]): Rule[] {
   return [
     webRule('server', server),
     ...(page.origin === server.origin ? [] : [webRule('page', page)]),
-    // Browsers take any free port for WebRTC.
+    // Browsers use any free port for WebRTC.
     { purpose: 'direct', to: null, ports: ['UDP 1024–65535'] },
     ...iceRules('stun', iceServers),
     { purpose: 'mdns', to: '224.0.0.251', ports: ['UDP 5353'] },

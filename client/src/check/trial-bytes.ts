@@ -1,4 +1,7 @@
-/** As large as a link's messages get: some networks let small packets through, and lose full ones. */
+/**
+ * Returns a random payload of a link's maximum message size, because some networks pass small packets but
+ * drop large ones.
+ */
 export function trialBytes(): Uint8Array<ArrayBuffer> {
   return crypto.getRandomValues(new Uint8Array(16 * 1024));
 }

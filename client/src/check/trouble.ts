@@ -1,7 +1,7 @@
 import { QuorateError } from '../api/error.js';
 import { SignalingError, type SignalingErrorCode } from '../mesh/index.js';
 
-/** What keeps a check from being made at all. */
+/** A problem that prevents the network check from running at all. */
 export type Trouble = 'no-server' | 'bad-copy' | 'busy' | 'out-of-date' | 'no-check' | 'no-host';
 
 const troubles: { readonly [code in SignalingErrorCode]?: Trouble } = {
@@ -14,9 +14,9 @@ const troubles: { readonly [code in SignalingErrorCode]?: Trouble } = {
   'version-mismatch': 'out-of-date',
 };
 
-/** Why the server gave no seat. */
+/** Logs a failure to open or join the check's room, and maps it to an error code for the UI. */
 export function troubleOf(cause: unknown): Trouble {
-  console.warn('The check could not begin:', cause);
+  console.warn('The network check could not start:', cause);
   if (cause instanceof QuorateError && cause.code === 'no-server') return 'bad-copy';
   return (cause instanceof SignalingError ? troubles[cause.code] : undefined) ?? 'no-server';
 }

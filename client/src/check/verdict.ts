@@ -1,13 +1,16 @@
 import { type Findings, isComplete, type SoFar } from './findings.js';
 
-/** The checks as people see them, in their order. */
+/** The individual checks, in display order. */
 export const checks = ['page', 'server', 'direct', 'turn', 'relay', 'disk', 'clock', 'screen'] as const;
 export type Check = (typeof checks)[number];
 
-/** `mind`: a lesson works, and there is something to do. `none`: there was nothing to try. */
+/**
+ * The displayed status of one check. `mind` is a warning that does not prevent a class, and `none` means that
+ * the check does not apply.
+ */
 export type Mark = 'ok' | 'failed' | 'mind' | 'none' | 'trying';
 
-/** What there is to do, the most urgent first. With the first four a phone can't take part. */
+/** The advice codes, most urgent first. The first four mean that the phone cannot take part. */
 const advices = [
   'relay-off',
   'no-way',
@@ -23,12 +26,14 @@ const advices = [
 export type Advice = (typeof advices)[number];
 
 export type Verdict = {
-  /** The best way that a link of this phone would take; `out` where it can't take part. */
+  /** The best path that this phone's links would use, or `out` if it cannot take part. */
   readonly way: 'direct' | 'turn' | 'relayed' | 'out';
   readonly advice: Advice;
 };
 
-/** Phones that set their clocks by themselves stay well within it. */
+/**
+ * Largest clock offset that passes the check. Phones that set their time automatically stay well below it.
+ */
 const clockOffMs = 10_000;
 
 const markOfOutcome = {
@@ -57,7 +62,9 @@ export function markOf(check: Check, found: SoFar): Mark {
   return outcome === undefined ? 'trying' : markOfOutcome[outcome];
 }
 
-/** Whether a phone can take part, and what to do. Null while something is still being tried. */
+/**
+ * Returns whether and how a phone can take part, with advice. Returns null while any probe is still running.
+ */
 export function verdictOf(found: SoFar): Verdict | null {
   if (!isComplete(found)) return null;
   const way = wayOf(found);
@@ -74,7 +81,10 @@ export function verdictOf(found: SoFar): Verdict | null {
   return { way, advice: found.screen === 'ok' ? 'nothing' : 'screen' };
 }
 
-/** Whether this check is why a phone can't take part. A way that fails is no fault while another one works. */
+/**
+ * Whether this check's failure prevents the phone from taking part. A failed path is not blocking if another
+ * path works.
+ */
 export function isFault(check: Check, found: SoFar): boolean {
   if (markOf(check, found) !== 'failed') return false;
   return check === 'disk' || (isComplete(found) && wayOf(found) === 'out');
@@ -87,16 +97,18 @@ function wayOf(found: Findings): Verdict['way'] {
 }
 
 export type Summary = {
-  /** Phones whose check has ended, and those of them that can take part. */
+  /** Number of phones that have finished the check, and how many of those can take part. */
   readonly checked: number;
   readonly ready: number;
-  /** The most urgent advice of any phone. */
+  /** The most urgent advice among all phones. */
   readonly advice: Advice;
-  /** Phones reach the host's page directly, and nobody knows yet whether they reach each other. */
+  /**
+   * Whether a second phone is needed: phones reach the host directly, but links between phones are untested.
+   */
   readonly needsSecond: boolean;
 };
 
-/** All phones at once. Null until one has a verdict. */
+/** Summarises the results of all phones. Returns null until at least one phone has a verdict. */
 export function summaryOf(all: readonly SoFar[]): Summary | null {
   const verdicts = all.flatMap((found) => verdictOf(found) ?? []);
   const advice = advices.find((each) => verdicts.some((verdict) => verdict.advice === each));

@@ -5,12 +5,12 @@ import { readWays, writeWays } from './ways.js';
 
 const begin = () => virtualClass(3, 1);
 
-/** A class whose third tab has crashed, and that has then decided on a word. */
+/** Runs Raft with three tabs, crashes the third tab and then commits a command. */
 async function played(followers = 0) {
   const branches = new Branches(begin, { most: followers, gapMinMs: 0 });
   await branches.enter({ deeds: [], nowMs: 0 });
   const { play } = branches;
-  if (play === null) throw new Error('the class has begun');
+  if (play === null) throw new Error('expected a simulation');
   const { quorate } = play;
   const pass = async (call: Promise<unknown>): Promise<void> => {
     await Promise.all([call, play.pass(3_000)]);
@@ -25,7 +25,7 @@ async function played(followers = 0) {
 const third = ({ play }: Branches) => play?.quorate.room().tabs.find(({ name }) => name === 'tab 3')?.lab;
 const length = ({ play }: Branches) => play?.quorate.status().commitIndex ?? 0;
 
-test('a branch begins at its moment, stands still there, and is named after the first that is done in it', async () => {
+test('a new branch starts paused at the chosen time and is identified by its first change', async () => {
   const { branches, play, beforeMs } = await played(2);
   while (await branches.follow());
   await branches.goOnFrom(beforeMs);
@@ -38,14 +38,14 @@ test('a branch begins at its moment, stands still there, and is named after the 
   const crashed = branches.play?.quorate.crash();
   await Promise.all([crashed, branches.play?.pass(1_000)]);
   expect(second && branches.changeOf(second)).toMatchObject({ action: 'crash' });
-  // The one that it has left is as it was.
+  // The parent branch is unchanged.
   await branches.show(first?.id ?? 0);
   expect(branches.play).toBe(play);
   expect(third(branches)).toBe('crashed');
   expect(branches.all).toHaveLength(2);
 });
 
-test('what was done last is taken back, and what was done before can be left out of all that came after it', async () => {
+test('undo reverts the latest change, and leaveOut omits an earlier one while keeping later actions', async () => {
   const { branches, play } = await played();
   const before = length(branches);
   await branches.undo();
@@ -53,12 +53,12 @@ test('what was done last is taken back, and what was done before can be left out
   expect(third(branches)).toBe('crashed');
   await branches.undo();
   expect(third(branches)).toBe('running');
-  // Nothing was done in these: they are moments of the first.
+  // Branches without changes of their own are not kept.
   expect(branches.all).toMatchObject([{ id: 1 }, { from: 1 }]);
   await branches.show(1);
   expect(branches.all).toHaveLength(1);
   const crash = play.deeds.find(({ action }) => action === 'crash');
-  if (crash === undefined) throw new Error('somebody was crashed');
+  if (crash === undefined) throw new Error('expected a crash action');
   await branches.leaveOut(crash);
   expect(third(branches)).toBe('running');
   expect(length(branches)).toBe(before);
@@ -66,7 +66,7 @@ test('what was done last is taken back, and what was done before can be left out
   expect(without && branches.changeOf(without)).toBe(crash);
 });
 
-test('the classes of old branches are let go, and played again when somebody goes back to them', async () => {
+test('evicts the simulations of old branches and replays them when they are shown again', async () => {
   const { branches, beforeMs } = await played();
   for (let i = 0; i < 5; i += 1) {
     await branches.goOnFrom(beforeMs);
@@ -84,7 +84,7 @@ test('the classes of old branches are let go, and played again when somebody goe
   expect(branches.play?.quorate.status().paused).toBe(true);
 });
 
-test('who waits for a moment hears how far it has come, and can stay there', async () => {
+test('reports replay progress and stops when the listener returns "stop"', async () => {
   const { play, beforeMs } = await played();
   const shares: number[] = [];
   const branches = new Branches(begin, { most: 0, gapMinMs: 0 }, async (share) => {
@@ -97,7 +97,7 @@ test('who waits for a moment hears how far it has come, and can stay there', asy
   expect(branches.play?.deeds).toEqual(play.deeds.slice(0, 1));
 });
 
-test('a branch that was running goes on after a reload', async () => {
+test('a branch that was running keeps running after a reload', async () => {
   const { branches, beforeMs } = await played();
   await branches.goOnFrom(beforeMs);
   const play = branches.play ?? expect.fail();
@@ -107,7 +107,7 @@ test('a branch that was running goes on after a reload', async () => {
   expect([loaded.play?.quorate.status().paused, loaded.play?.nowMs]).toEqual([false, play.nowMs]);
 });
 
-test('a link that one press has cut both ways is whole again after one step back, and without that press', async () => {
+test('undo and leaveOut remove both directions of a link cut made by one gesture', async () => {
   const { branches, play } = await played();
   const [from = '', to = ''] = play.lesson.tabs.map(({ id }) => id);
   const { faults } = play.quorate;

@@ -4,46 +4,58 @@ import { Followers, type FollowersOptions } from './followers.js';
 import { Play } from './play.js';
 import { underWayMs } from './told.js';
 
-/** So much of a class's time passes at once, before the page may have its turn. */
+/** Virtual time replayed in one chunk, between opportunities to yield to the page. */
 const atOnceMs = 1_000;
-/** So many classes are at hand, beside the one that is shown. Others are played again when somebody goes back to them. */
+/**
+ * Maximum number of inactive simulations kept in memory. Other branches are replayed from their action logs
+ * when they are shown again.
+ */
 const atHandMax = 3;
 const branchesMax = 100;
 
-/** One way that a class has gone. */
+/** One branch of a playground run: an action log and, if it is in memory, its simulation. */
 export type Branch = {
   readonly id: number;
-  /** The one that it has left; null for the first. */
+  /** The id of the parent branch, or null for the root. */
   readonly from: number | null;
-  /** So many of its deeds are those of the one that it has left. */
+  /** Number of leading actions shared with the parent branch. */
   readonly common: number;
-  /** What was done there, and not here. */
+  /** The parent's action that this branch omits, or null if it omits none. */
   readonly leftOut: Deed | null;
   readonly course: Course;
   readonly play: Play | null;
 };
 
-/** The branches of a page that was loaded anew: where the one that is shown has come from, and all others. */
+/**
+ * The branches as restored after a page reload: the metadata of the current branch, and all other branches
+ * with their action logs.
+ */
 export type Ways = {
   readonly shown: Omit<Branch, 'course' | 'play'>;
   readonly others: readonly Omit<Branch, 'play'>[];
 };
 
-/** Hears what share of the way to a moment is done, 1 at its end, and may let the page have its turn. `stop`: it is far enough. */
+/**
+ * Called during a replay with the completed fraction, and with 1 at the end. It may yield to the page.
+ * Resolving to `stop` ends the replay at the current point.
+ */
 export type OnTheWay = (share: number) => Promise<'stop' | undefined>;
 
-/** A class that can go on from any moment once more. Its branches are kept until the next run starts. */
+/**
+ * Manages the branches of a playground run, so that the user can undo an action or continue from an earlier
+ * time. Branches are kept until the next run starts.
+ */
 export class Branches {
   readonly #begin: () => VirtualClass;
   readonly #followers: Followers;
   readonly #onTheWay: OnTheWay;
   #all: readonly Branch[] = [];
   #now: { readonly branch: Branch; readonly play: Play } | null = null;
-  /** The current play's `runStart` when it was last checked. */
+  /** The current simulation's `runStart` when it was last checked. */
   #runStart = 0;
   #isComing = false;
 
-  /** `begin`: always the same class. */
+  /** `createRoom` must return an identical initial room on every call. */
   constructor(
     begin: () => VirtualClass,
     followers: FollowersOptions,
@@ -54,17 +66,17 @@ export class Branches {
     this.#onTheWay = onTheWay;
   }
 
-  /** In the order in which they were begun. */
+  /** All branches, in creation order. */
   get all(): readonly Branch[] {
     return this.#all;
   }
 
-  /** The id of the one that goes on. */
+  /** The id of the current branch, or null before `restore` has completed. */
   get current(): number | null {
     return this.#now?.branch.id ?? null;
   }
 
-  /** Null while it is on its way to another moment. */
+  /** The current simulation, or null while a replay is in progress. */
   get play(): Play | null {
     return this.#isComing ? null : (this.#now?.play ?? null);
   }
@@ -85,20 +97,20 @@ export class Branches {
     return true;
   }
 
-  /** Comes to where a course has ended. Without `ways` it is the first and only one. */
+  /** Replays an action log and makes it the current branch. Without `saved`, it becomes the only branch. */
   async enter(course: Course, ways: Ways | null = null): Promise<void> {
     const { shown, others } = ways ?? { shown: { id: 1, from: null, common: 0, leftOut: null }, others: [] };
     this.#all = others.map((other) => ({ ...other, play: null }));
     await this.#go({ ...shown, course, play: null });
   }
 
-  /** Begins a branch at this moment, and stands still there. */
+  /** Creates a branch at the virtual time `nowMs` and shows it paused. */
   async goOnFrom(nowMs: number): Promise<void> {
     const before = this.play?.deeds.filter(({ atMs }) => atMs < nowMs);
     if (before !== undefined) await this.#branch({ deeds: before, nowMs });
   }
 
-  /** Begins one at the moment before the last change. */
+  /** Creates a branch just before the most recent change. */
   async undo(): Promise<void> {
     const deeds = this.play?.deeds ?? [];
     const undone = this.changes.at(-1);
@@ -106,7 +118,7 @@ export class Branches {
       await this.#branch({ deeds: deeds.slice(0, deeds.indexOf(undone)), nowMs: undone.atMs });
   }
 
-  /** Begins one in which this was not done, and comes to the same moment. */
+  /** Creates a branch that omits one action, and replays it up to the current time. */
   async leaveOut(left: Deed): Promise<void> {
     if (this.play === null) return;
     const { deeds, nowMs } = this.play;
@@ -118,12 +130,14 @@ export class Branches {
     if (branch !== undefined && id !== this.current) await this.#go(branch);
   }
 
-  /** What makes a branch another one than that which it has left; null: nothing yet. */
+  /**
+   * Returns the action in which a branch first differs from its parent, or null if it does not differ yet.
+   */
   changeOf({ play, course, common, leftOut }: Branch): Deed | null {
     return leftOut ?? (play?.deeds ?? course.deeds).slice(common).find(isChange) ?? null;
   }
 
-  /** Has the followers do a piece of their work. False where there is none. */
+  /** Advances the replay checkpoints by one chunk. Resolves to false if there is nothing to do. */
   async follow(): Promise<boolean> {
     return this.play !== null && (await this.#followers.comeAfter(this.play));
   }
@@ -141,7 +155,7 @@ export class Branches {
     });
   }
 
-  /** Without a change of its own it is but a moment of another. */
+  /** Whether a branch has no change of its own, so that it is only an earlier state of its parent. */
   #isMoment(branch: Branch): boolean {
     return branch.from !== null && this.changeOf(branch) === null;
   }
@@ -151,11 +165,11 @@ export class Branches {
     this.#isComing = true;
     try {
       const left = this.#now;
-      // Time passes for whoever looks, and not for what nobody looks at.
+      // Pause the branch that is being left, because only the visible branch advances.
       await left?.play.standStill();
       const play = branch.play ?? (await this.#come(branch.course, left?.play ?? null));
       const isThere = play.nowMs >= branch.course.nowMs;
-      // A page that is loaded anew goes on as it was.
+      // After a page reload, a running branch keeps running.
       if (left !== null && branch.from !== null) await play.standStill();
       if (isThere) await this.#takeInHand(branch.from);
       const isLeft = (each: Branch): boolean => each.id === left?.branch.id;
@@ -171,7 +185,10 @@ export class Branches {
     }
   }
 
-  /** A branch is held against the one that it has left: that is played again, too, unless somebody won't wait for it. */
+  /**
+   * Loads the parent branch's simulation, which the UI compares with the current branch. It stays unloaded if
+   * the user stops the replay.
+   */
   async #takeInHand(id: number | null): Promise<void> {
     const branch = this.#all.find((each) => each.id === id);
     if (branch === undefined || branch.play !== null) return;
@@ -182,7 +199,8 @@ export class Branches {
   }
 
   async #come({ deeds, nowMs }: Course, from: Play | null): Promise<Play> {
-    // It hears by itself which messages are under way at the end.
+    // Start far enough back that the replay itself records the messages that are in flight at the target
+    // time.
     const follower = from && this.#followers.take({ deeds, nowMs: nowMs - underWayMs }, from);
     const play = follower ?? new Play(this.#begin());
     play.listen(follower && from);
@@ -200,7 +218,10 @@ export class Branches {
   }
 }
 
-/** Keeps the classes of the newest, and of the one that the shown one is held against. */
+/**
+ * Drops the oldest branches beyond the limit and releases old simulations. The newest simulations and that of
+ * the parent `from` stay in memory.
+ */
 function withoutOld(branches: readonly Branch[], from: number | null): readonly Branch[] {
   const byWorth = branches.toSorted((a, b) => Number(a.id === from) - Number(b.id === from));
   const atHand = new Set(byWorth.filter(({ play }) => play !== null).slice(-atHandMax));

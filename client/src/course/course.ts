@@ -2,18 +2,25 @@ import { decodeValue, deflate, encodeValue, inflate, WireError } from '@quorate/
 import * as v from 'valibot';
 import { actions } from './recorded.js';
 
-/** Something that the host of a class has done: a call of `window.quorate`, as `crash` or `faults.add`, and when. */
+/**
+ * A recorded call of `window.quorate` by the host of a simulation, such as `crash` or `faults.add`, with its
+ * time and arguments.
+ */
 export type Deed = {
-  /** On the class's clock. */
+  /** Virtual time of the call. */
   readonly atMs: number;
   readonly action: string;
   readonly given: readonly unknown[];
 };
 
-/** All labs stand still at this very moment. To pause them as people do takes a while. */
+/**
+ * A pseudo-action that pauses all nodes at the same instant. A normal pause takes time to reach every tab.
+ */
 export const hold = 'hold';
 
-/** These let time pass, or not, and show something else: what happens stays the same. */
+/**
+ * Actions that do not count as changes, because they mainly affect the passage of time or what is displayed.
+ */
 const passing: ReadonlySet<string> = new Set([
   hold,
   'pause',
@@ -23,7 +30,9 @@ const passing: ReadonlySet<string> = new Set([
   'groups.show',
 ]);
 
-/** Whether it changes what happens. */
+/**
+ * Whether an action changes the outcome of the run, as opposed to only pausing, advancing or displaying it.
+ */
 export function isChange({ action, given: [first] }: Deed): boolean {
   const runsOn = action === 'step' && typeof first === 'object' && first !== null && 'until' in first;
   return !runsOn && !passing.has(action);
@@ -34,12 +43,12 @@ export function startsRun({ action }: Deed): boolean {
   return action === 'start' || action === 'groups.split';
 }
 
-/** Whether both come of one press, as the two directions of a cut do. */
+/** Whether two actions came from the same user gesture, such as the two directions of one link cut. */
 export function isSamePress(a: Deed, b: Deed): boolean {
   return a.atMs === b.atMs && a.action === b.action;
 }
 
-/** What has changed a course: the first deed of each press. */
+/** Returns the actions that change the outcome, keeping only the first action of each user gesture. */
 export function changesIn(deeds: readonly Deed[]): readonly Deed[] {
   return deeds.filter(isChange).filter((deed, i, all) => {
     const before = all[i - 1];
@@ -47,12 +56,18 @@ export function changesIn(deeds: readonly Deed[]): readonly Deed[] {
   });
 }
 
-/** How far a class has come, and all that was done in it. The same beginning comes to the same by it. */
+/**
+ * The user's actions in a simulation and the virtual time reached. Replaying the log from the same initial
+ * room reproduces the same state.
+ */
 export type Course = { readonly deeds: readonly Deed[]; readonly nowMs: number };
 
-/** So far an address leads: longer ones take minutes to come to their moment. */
+/** Maximum virtual duration of an action log in a URL. Longer logs would take minutes to replay. */
 export const courseMaxMs = 3_600_000;
-/** An address of this length still goes through every messenger. */
+/**
+ * Maximum size of a decompressed action log. A URL for a log of this size can still be shared through
+ * messaging apps.
+ */
 const bytesMax = 64 * 1024;
 
 const CourseSchema = v.object({
@@ -64,13 +79,13 @@ const CourseSchema = v.object({
         v.string(),
         v.check((name) => name === hold || actions.has(name)),
       ),
-      // By their places: what is undefined has none.
+      // Arguments are keyed by position, so that undefined arguments can be omitted.
       v.record(v.pipe(v.string(), v.regex(/^\d$/)), v.unknown()),
     ]),
   ),
 });
 
-/** Writes a course in as few letters as an address can take; of a longer one than `courseMaxMs`, its beginning. */
+/** Encodes an action log as compressed, URL-safe Base64. The log is truncated to `maxActionLogMs`. */
 export function writeCourse({ deeds, nowMs }: Course): string {
   const value = {
     nowMs: Math.min(nowMs, courseMaxMs),
@@ -82,7 +97,7 @@ export function writeCourse({ deeds, nowMs }: Course): string {
   return letters.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-/** Reads what `writeCourse` wrote; null where it is anything else. */
+/** Decodes the output of `encodeActionLog`. Returns null if the text is not a valid action log. */
 export function readCourse(letters: string): Course | null {
   try {
     const binary = atob(letters.replaceAll('-', '+').replaceAll('_', '/'));

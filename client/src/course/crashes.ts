@@ -2,12 +2,12 @@ import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 
 /**
- * What was told, with an event for each crash after which a node has come back. No node tells that it crashes: a Stage that is there hears it from the
- * room, and one that comes later would have it alive all the time.
+ * Returns the trace with a synthetic `crashed` event before each restart. Nodes cannot report their own
+ * crashes, so a view built from the trace alone would otherwise show them as always running.
  */
 export function withCrashes(told: readonly TraceEvent[]): readonly TraceEvent[] {
   const lastOf = new Map<NodeId, TraceEvent>();
-  /** When another first missed a node since its last event. */
+  /** For each node, when a peer first reported it down after its last event. */
   const missedMs = new Map<NodeId, number>();
   const crashes: TraceEvent[] = [];
   for (const event of told) {

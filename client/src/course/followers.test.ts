@@ -16,7 +16,7 @@ function following() {
   const comeAfter = async (course: Course): Promise<void> => {
     while (await followers.comeAfter(course));
   };
-  /** Takes them all. In whole seconds. */
+  /** Removes all checkpoints on an action log and returns their times in whole seconds. */
   const placesOn = (course: Course): readonly number[] => {
     const play = followers.take(course, course);
     return play === null ? [] : [...placesOn(course), Math.round(play.nowMs / 1_000)];
@@ -24,7 +24,7 @@ function following() {
   return { followers, comeAfter, placesOn, begun };
 }
 
-test('they stand at equal distances, and a short way has few of them', async () => {
+test('spaces replay checkpoints evenly, and uses fewer for a short action log', async () => {
   const long = following();
   await long.comeAfter(first);
   expect(long.placesOn(first)).toEqual([20, 40, 60, 80]);
@@ -33,7 +33,7 @@ test('they stand at equal distances, and a short way has few of them', async () 
   expect(short.placesOn(first)).toEqual([5, 15]);
 });
 
-test('who tries something early and comes back finds them where they were', async () => {
+test('keeps the original checkpoints while a short branch is explored', async () => {
   const { comeAfter, placesOn, begun } = following();
   await comeAfter(first);
   await comeAfter({ deeds: [calm], nowMs: 35_000 });
@@ -41,7 +41,7 @@ test('who tries something early and comes back finds them where they were', asyn
   expect(placesOn(first)).toEqual([20, 40, 60, 80]);
 });
 
-test('a branch that goes on gets its own, and there are never more than there may be', async () => {
+test('creates checkpoints for a growing branch without exceeding the maximum', async () => {
   const { comeAfter, placesOn } = following();
   const branch = { deeds: [calm], nowMs: 55_000 };
   await comeAfter(first);
@@ -50,7 +50,7 @@ test('a branch that goes on gets its own, and there are never more than there ma
   expect(placesOn(first)).toEqual([60, 80]);
 });
 
-test('the places of those that were taken are filled again, and no gap grows meanwhile', async () => {
+test('replaces taken checkpoints without letting any gap grow', async () => {
   const [whole, half] = [following(), following()];
   for (const { followers, comeAfter } of [whole, half]) {
     await comeAfter(first);
@@ -63,7 +63,7 @@ test('the places of those that were taken are filled again, and no gap grows mea
   expect(Math.max(...places.map((place, i) => place - (places[i - 1] ?? 0)))).toBeLessThan(40);
 });
 
-test('none is taken whose past the other way has not heard', async () => {
+test('returns only a checkpoint from before the point where two action logs diverge', async () => {
   const { followers, comeAfter } = following();
   await comeAfter(first);
   expect(followers.take(first, { deeds: [calm], nowMs: 100_000 })?.nowMs).toBeLessThan(calm.atMs);

@@ -2,25 +2,29 @@ import type { VirtualClass } from '../solo/virtual-class.js';
 import type { Course } from './course.js';
 import { Play } from './play.js';
 
-/** So much of a class's time is caught up with at once: some ms of work. */
+/** Virtual time that a checkpoint advances in one step, which takes a few milliseconds of real time. */
 const atOnceMs = 200;
 
 export type FollowersOptions = {
-  /** How many there may be; each takes some megabytes. */
+  /** Maximum number of checkpoints. Each uses several megabytes. */
   readonly most: number;
-  /** So far apart they are at least, by the class's clock. */
+  /** Minimum virtual time between two checkpoints. */
   readonly gapMinMs: number;
 };
 
 /**
- * Classes that come behind a shown one, at equal distances: to be at any moment of it again, the nearest one behind that moment has only the rest to go.
- * Those of a way that was left stay where they are while there is room: whoever has tried something comes back.
+ * Keeps background simulations at evenly spaced times behind the visible one. Rewinding then replays only
+ * from the nearest earlier checkpoint. Checkpoints on an abandoned branch are kept while there is capacity,
+ * because users often return to it.
  */
 export class Followers {
   readonly #begin: () => VirtualClass;
   readonly #options: FollowersOptions;
   #plays: readonly Play[] = [];
-  /** The longest way so far. Their distances are parts of it, so a short branch moves none of them. */
+  /**
+   * Duration of the longest branch so far. The spacing is derived from it, so a short branch does not move
+   * the checkpoints.
+   */
   #longestMs = 0;
 
   constructor(begin: () => VirtualClass, options: FollowersOptions) {
@@ -28,13 +32,16 @@ export class Followers {
     this.#options = options;
   }
 
-  /** Does a piece of the work, where the gap is widest: so the gaps of several that were taken don't grow into one. False where there is none. */
+  /**
+   * Advances or creates the checkpoint behind the widest gap by one step, so that the gaps left by taken
+   * checkpoints do not merge. Resolves to false if there is nothing to do.
+   */
   async comeAfter({ deeds, nowMs }: Course): Promise<boolean> {
     const { most, gapMinMs } = this.#options;
     this.#longestMs = Math.max(this.#longestMs, nowMs);
     const gapMs = Math.max(gapMinMs, this.#longestMs / (most + 1));
     const behind = this.#onTheWayTo({ deeds, nowMs });
-    // Behind the last one another can begin, while there is room.
+    // While there is capacity, a new checkpoint can start behind the earliest one.
     const gaps = [...behind, ...(behind.length < most ? [null] : [])].map((play, i) => ({
       play,
       ms: (behind[i - 1]?.nowMs ?? nowMs) - (play?.nowMs ?? 0),
@@ -46,19 +53,22 @@ export class Followers {
     return true;
   }
 
-  /** The nearest one that is on the way to both. It follows no more. */
+  /** Removes and returns the latest checkpoint that lies on both action logs, or null if there is none. */
   take(one: Course, other: Course): Play | null {
     const near = this.#onTheWayTo(one).find((play) => play.isOnTheWayTo(other)) ?? null;
     this.#plays = this.#plays.filter((play) => play !== near);
     return near;
   }
 
-  /** The nearest first. */
+  /** Returns the checkpoints that lie on this action log, latest first. */
   #onTheWayTo(course: Course): readonly Play[] {
     return this.#plays.filter((play) => play.isOnTheWayTo(course)).sort((a, b) => b.nowMs - a.nowMs);
   }
 
-  /** Where there is no room, it takes that of the one on another way that has done the least work. */
+  /**
+   * Adds a checkpoint at time zero. At capacity, it evicts the earliest checkpoint that belongs to another
+   * branch.
+   */
   #beginAnother(wanted: readonly Play[]): void {
     const [spare] = this.#plays.filter((play) => !wanted.includes(play)).sort((a, b) => a.nowMs - b.nowMs);
     const isFull = this.#plays.length >= this.#options.most;

@@ -8,14 +8,14 @@ import { actions } from './recorded.js';
 const begin = () => virtualClass(4, 1);
 const pace = 1 / 10;
 
-/** All that a class tells from now on. */
+/** Collects all trace events of a simulation from now on. */
 function listen({ lesson }: Play): readonly TraceEvent[] {
   const heard: TraceEvent[] = [];
   lesson.host.room.trace.telemetry.on((events) => heard.push(...events));
   return heard;
 }
 
-/** A class in which somebody has done a few things, while looking at it. */
+/** Runs a simulation with several actions, while polling the trace as the UI would. */
 async function played(): Promise<{ readonly play: Play; readonly heard: readonly TraceEvent[] }> {
   const play = new Play(begin());
   const heard = listen(play);
@@ -43,7 +43,7 @@ async function played(): Promise<{ readonly play: Play; readonly heard: readonly
   return { play, heard };
 }
 
-test('who does the same at the same moments comes to the same, however it is looked at and written down', async () => {
+test('replaying a decoded action log reproduces the same trace and room documents', async () => {
   const { play, heard } = await played();
   expect(heard.length).toBeGreaterThan(500);
   const course = readCourse(writeCourse(play));
@@ -56,7 +56,7 @@ test('who does the same at the same moments comes to the same, however it is loo
   );
 });
 
-test('a class that is held stands still at that very moment', async () => {
+test('pauseNow stops all nodes at the exact current time', async () => {
   const { play } = await played();
   const atMs = 7_000;
   const branch = new Play(begin());
@@ -66,10 +66,10 @@ test('a class that is held stands still at that very moment', async () => {
   expect(Math.max(...branch.quorate.trace().map((event) => event.atMs))).toBeLessThan(atMs);
 });
 
-test('a class that has only skimmed has all that was told, each event once, from one that has come the same way', async () => {
+test('a simulation that skipped detailed events recovers the full trace, without duplicates, from another one', async () => {
   const { play } = await played();
   const sent = play.told.all.findLast(({ type }) => type === 'sent') ?? expect.fail();
-  // It has happened by then, and nobody has heard of it yet.
+  // At this time the event has occurred but has not reached the host yet.
   const untoldMs = play.nowMs - (play.lesson.host.room.page.wallMs() - sent.wallMs) + 1;
   for (const sinceMs of [1_000, 7_000, untoldMs]) {
     const follower = new Play(begin());
@@ -83,7 +83,7 @@ test('a class that has only skimmed has all that was told, each event once, from
   }
 });
 
-test('an address that was not written here holds no course', () => {
+test('round-trips a valid action log and decodes invalid text as null', () => {
   const deed = (action: string): Deed => ({ atMs: 5, action, given: ['a', undefined, { b: 1 }] });
   const course = { deeds: [deed('crash')], nowMs: 10 };
   expect(readCourse(writeCourse(course))).toEqual(course);
@@ -93,7 +93,7 @@ test('an address that was not written here holds no course', () => {
     expect(readCourse(letters)).toBeNull();
 });
 
-test('every call of the API is recorded, or only tells something', () => {
+test('every API method is either recorded or read-only', () => {
   const { quorate } = begin().host;
   const questions = 'nodeId room status history safety trace evidence inputs groups.list attach'.split(' ');
   const callsOf = (api: object, within = ''): string[] =>
@@ -108,9 +108,9 @@ test('every call of the API is recorded, or only tells something', () => {
   expect(new Set(all)).toEqual(new Set([...actions, ...questions]));
 });
 
-test('of a course that is too long for an address its beginning is written', () => {
+test('truncates an action log that exceeds the maximum duration when encoding it', () => {
   const [early, late] = [1_000, courseMaxMs + 1].map((atMs): Deed => ({ atMs, action: 'calm', given: [] }));
-  if (early === undefined || late === undefined) throw new Error('there are two');
+  if (early === undefined || late === undefined) throw new Error('expected two actions');
   const written = writeCourse({ deeds: [early, late], nowMs: courseMaxMs + 2 });
   expect(readCourse(written)).toEqual({ deeds: [early], nowMs: courseMaxMs });
 });

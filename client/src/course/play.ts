@@ -4,19 +4,19 @@ import { type Course, type Deed, hold, startsRun } from './course.js';
 import { recorded } from './recorded.js';
 import { Told } from './told.js';
 
-/** Time passes in steps of so long, and whatever somebody does falls between two of them. */
+/** Virtual time advances in steps of this length, and user actions happen between steps. */
 const stepMs = 5;
-/** Once what a call waits for is there, it is answered within so many turns of the page's promises. */
+/** Maximum number of microtask turns that an API call needs to settle once its result is available. */
 const turnsMax = 32;
 const stillWithinMs = 500;
 
 /**
- * A class, and all that its host does in it. Where another one begins alike and the same is done at the same moments, it comes to the same, to the
- * last event of each node, whatever somebody looks at meanwhile.
+ * A simulated room that records its host's actions. Replaying the same actions at the same times on an
+ * identical room produces exactly the same events, regardless of what the user displays.
  */
 export class Play {
   readonly lesson: VirtualClass;
-  /** `window.quorate` of the host. */
+  /** The host's `window.quorate`, wrapped so that actions are recorded. */
   readonly quorate: Quorate;
   readonly #deeds: Deed[] = [];
   #told = new Told();
@@ -28,36 +28,44 @@ export class Play {
   constructor(lesson: VirtualClass) {
     this.lesson = lesson;
     lesson.clock.advanceTo(stepAt(this.nowMs));
-    // What is looked at travels over the same links as all else: so it is always the same.
+    // Traces share the links with protocol messages, so the subscription must not depend on the UI.
     lesson.host.room.trace.look('run');
     this.quorate = recorded(lesson.host.quorate, (action, given, carryOut) => {
-      // Functions are the page's own.
+      // Callbacks cannot be serialised.
       const plain = given.map((each) => (typeof each === 'function' ? null : each));
       return this.#do({ atMs: this.nowMs, action, given: plain }, carryOut);
     });
   }
 
-  /** What was done, in order. */
+  /** The recorded actions, in order. */
   get deeds(): readonly Deed[] {
     return this.#deeds;
   }
 
-  /** Index in `deeds` of the first action after the latest successful start of a run; 0 before any run. */
+  /**
+   * Index in `actions` of the first action after the latest successful start of a run, or 0 before any run.
+   */
   get runStart(): number {
     return this.#runStart;
   }
 
-  /** What its nodes have told, once `listen` was called. */
+  /** The nodes' trace events. It is empty until `recordTrace` is called. */
   get told(): Told {
     return this.#told;
   }
 
-  /** It reads no messages and states until `listen` is called: they would take ten times the memory of the class itself. */
+  /**
+   * Skips message and state events until `recordTrace` is called. They would use ten times as much memory as
+   * the simulation itself.
+   */
   skim(): void {
     this.lesson.host.room.trace.skim(true);
   }
 
-  /** Keeps what its nodes tell. `witness`: where it has skimmed so far, a class that has come the same way and listened. */
+  /**
+   * Starts recording trace events. If this simulation has skipped events so far, the earlier ones are copied
+   * from `source`, which must have the same history.
+   */
   listen(witness: Play | null = null): void {
     const { trace, page } = this.lesson.host.room;
     const sinceMs = witness === null ? 0 : page.wallMs();
@@ -67,12 +75,12 @@ export class Play {
     trace.telemetry.on((events) => this.#told.take(events.filter(({ wallMs }) => wallMs >= sinceMs)));
   }
 
-  /** By the class's clock. */
+  /** The current virtual time. */
   get nowMs(): number {
     return this.lesson.clock.now();
   }
 
-  /** Lets so much time pass, in whole steps: what is left over goes to the next call. */
+  /** Advances virtual time by `ms`, in whole steps. The remainder carries over to the next call. */
   async pass(ms: number): Promise<void> {
     this.#owedMs += ms;
     const steps = Math.floor(this.#owedMs / stepMs);
@@ -80,7 +88,10 @@ export class Play {
     await this.#passTo(this.nowMs + steps * stepMs);
   }
 
-  /** Goes on as another has, until a moment of its clock. So far both must have come the same way. */
+  /**
+   * Replays `actions` up to the virtual time `untilMs`. The actions recorded so far must be a prefix of
+   * `actions`.
+   */
   async follow(deeds: readonly Deed[], untilMs: number): Promise<void> {
     for (const deed of deeds.slice(this.#deeds.length)) {
       if (deed.atMs > untilMs) break;
@@ -90,7 +101,9 @@ export class Play {
     await this.#passTo(untilMs);
   }
 
-  /** Whether `follow` can take it to the end of a course. */
+  /**
+   * Whether this simulation's history is a prefix of the log, so that `replay` can bring it to the log's end.
+   */
   isOnTheWayTo({ deeds, nowMs }: Course): boolean {
     const next = deeds[this.#deeds.length];
     return (
@@ -100,7 +113,7 @@ export class Play {
     );
   }
 
-  /** Has all labs stand still at this very moment, and everybody hear of it. */
+  /** Pauses all nodes at the current instant, and advances time until every tab has learnt of the pause. */
   async standStill(): Promise<void> {
     const { run, paused } = this.quorate.status();
     if (run !== null && !paused) this.#repeat({ atMs: this.nowMs, action: hold, given: [] });
@@ -121,7 +134,7 @@ export class Play {
     }
   }
 
-  /** No time passes before all that was called has begun; one answer may lead to the next call. */
+  /** Waits until all queued calls have started, including calls triggered by the results of earlier ones. */
   async #settle(): Promise<void> {
     for (let last: unknown = null; last !== this.#calls; ) {
       last = this.#calls;
@@ -143,14 +156,17 @@ export class Play {
         return Promise.reject(error);
       }
     });
-    // Whoever did it first has heard why it failed.
+    // The error was already shown when the action was first performed.
     if (answer instanceof Promise) answer.catch(ignore);
   }
 
-  /** One after the other, each with turns of its own: how fast they follow each other makes no difference. */
+  /**
+   * Records and runs an action. Actions run in sequence, with microtasks flushed between them, so that the
+   * result does not depend on how quickly they were issued.
+   */
   #do(deed: Deed, carryOut: () => unknown): unknown {
     const count = this.#deeds.push(deed);
-    // The only one that answers at once.
+    // This is the only synchronous action.
     if (deed.action === 'groups.show') return carryOut();
     const answer = this.#calls.then(carryOut);
     this.#calls = this.#calls.then(turns);
@@ -166,12 +182,15 @@ export class Play {
   }
 }
 
-/** The first step that is no earlier. */
+/** Rounds a time up to the next step boundary. */
 function stepAt(ms: number): number {
   return Math.ceil(ms / stepMs) * stepMs;
 }
 
-/** The document that says so takes its time to reach all. */
+/**
+ * Pauses every node directly and then through the API, because the updated room document takes time to reach
+ * all tabs.
+ */
 function holdAll({ open, host: { quorate } }: VirtualClass): Promise<unknown> {
   for (const { room } of open) room.lab?.pace(room.run?.pace ?? 1, true);
   const groups = quorate.groups.list().map(({ run }) => quorate.pause(run));
@@ -183,5 +202,5 @@ async function turns(): Promise<void> {
 }
 
 function ignore(): void {
-  // There is nobody to tell.
+  // Intentionally empty.
 }

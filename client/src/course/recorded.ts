@@ -1,4 +1,4 @@
-/** All calls of `window.quorate` that change something. */
+/** Names of all `window.quorate` methods that change state and are therefore recorded. */
 export const actions: ReadonlySet<string> = new Set([
   'start',
   'stop',
@@ -48,10 +48,10 @@ export const actions: ReadonlySet<string> = new Set([
   'questions.withdraw',
 ]);
 
-/** How an action is carried out, and its answer. */
+/** Handles an intercepted API call and returns its result. `execute` invokes the original method. */
 type Take = (action: string, given: readonly unknown[], carryOut: () => unknown) => unknown;
 
-/** The same API, with all its actions taken by `take`. */
+/** Returns a proxy of the API that routes every state-changing method through `intercept`. */
 export function recorded<Api extends object>(api: Api, take: Take, within = ''): Api {
   return new Proxy(api, {
     get(target, key) {

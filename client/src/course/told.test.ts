@@ -4,7 +4,7 @@ import { virtualClass } from '../solo/virtual-class.js';
 import { Play } from './play.js';
 import { underWayMs } from './told.js';
 
-test('of real time only the messages before a pause are kept, however long that lasts', async () => {
+test('at normal speed, keeps only the messages from just before a pause, however long the pause lasts', async () => {
   const play = new Play(virtualClass(3, 1));
   play.listen();
   const { quorate, lesson } = play;
@@ -19,7 +19,7 @@ test('of real time only the messages before a pause are kept, however long that 
   expect(kept.length).toBeLessThan(sent.length / 2);
 });
 
-test('a message of slow motion that ends at real time does so for who comes later, too, and copies of a word count', async () => {
+test('keeps deliveries of messages sent in slow motion, and of messages with entries, after a switch to normal speed', async () => {
   const play = new Play(virtualClass(3, 1));
   play.listen();
   const { quorate } = play;

@@ -1,9 +1,11 @@
 import { forgetOldest } from '@quorate/shared/core';
 import type { MessageId, TraceEvent } from '@quorate/shared/trace';
 
-/** Events that are kept for a page, of either kind: an hour of a class of nine in slow motion. */
+/**
+ * Maximum number of buffered events in each category, enough for an hour of a nine-node run in slow motion.
+ */
 const eventsMax = 120_000;
-/** At real time no message is under way for longer, unless somebody has delayed it. */
+/** Upper bound on a message's latency at normal speed, unless a delay fault applies. */
 export const underWayMs = 2_000;
 const openMax = 4_096;
 
@@ -17,31 +19,35 @@ const ofMessages: ReadonlySet<TraceEvent['type']> = new Set([
 ]);
 
 /**
- * What the nodes of a class have told, for a Stage that was not there. At real time messages are most of it, and the past shows none: so only those are kept
- * that may have been under way when the class was stopped or slowed, and that bring somebody a word.
+ * Buffers a simulation's trace so that a view can be built later. At normal speed, message events dominate
+ * the trace and are not displayed, so the buffer keeps only those that deliver entries or were in flight when
+ * the run was paused or slowed.
  */
 export class Told {
   #happened: TraceEvent[] = [];
   #messages: TraceEvent[] = [];
-  /** Messages of real time, the last seconds of them. */
+  /** Message events from the last few seconds at normal speed. */
   #fleeting: TraceEvent[] = [];
-  /** Those of `#messages` whose end is not among them. Without it they would wait for ever. */
+  /**
+   * Ids of the buffered messages that have not been delivered or lost yet. Their final event must be kept, or
+   * the view would show them in flight forever.
+   */
   readonly #open = new Set<MessageId>();
   #isRealTime = false;
 
-  /** All but messages and timers, the newest last. */
+  /** All events except message and timer events, oldest first. */
   get happened(): readonly TraceEvent[] {
     return this.#happened;
   }
 
-  /** In the order in which they happened. */
+  /** All buffered events, in chronological order. */
   get all(): readonly TraceEvent[] {
     return [...this.#happened, ...this.#messages, ...this.#fleeting].sort(
       (a, b) => a.wallMs - b.wallMs || a.seq - b.seq,
     );
   }
 
-  /** What it had of the time before a moment, ms since 1970 in its class. */
+  /** Returns a copy with only the events before `wallMs`, a Unix time on the simulation's clock. */
   before(wallMs: number): Told {
     const isBefore = (event: TraceEvent): boolean => event.wallMs < wallMs;
     const told = new Told();
@@ -58,7 +64,7 @@ export class Told {
       else this.#keep(event);
     }
     const sinceMs = (events.at(-1)?.wallMs ?? 0) - underWayMs;
-    // Cut in large pieces: a shift for each event would cost the square.
+    // Trim in batches, because shifting once per event would take quadratic time.
     if ((this.#fleeting[0]?.wallMs ?? sinceMs) < sinceMs - underWayMs)
       this.#fleeting = this.#fleeting.filter(({ wallMs }) => wallMs >= sinceMs);
     if (this.#happened.length > eventsMax) this.#happened = this.#happened.slice(eventsMax / 4);
@@ -70,7 +76,10 @@ export class Told {
     if (!isRealTime) for (const event of this.#fleeting.splice(0)) this.#keep(event);
   }
 
-  /** Whether a Stage would tell something else without it. It counts the copies of a broadcast, too. */
+  /**
+   * Whether dropping this message event would change the view. Deliveries with entries are needed because the
+   * view counts the copies of a broadcast.
+   */
   #isMissed(event: TraceEvent): boolean {
     if (event.type === 'delivered' && event.info.entries > 0) return true;
     return (event.type === 'delivered' || event.type === 'lost') && this.#open.has(event.message);

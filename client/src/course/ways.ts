@@ -22,11 +22,14 @@ const origin = {
 };
 const WaysSchema = v.object({
   shown: v.object(origin),
-  // One that can't be read takes no other with it.
+  // An unreadable branch is skipped without discarding the others.
   others: v.array(v.fallback(v.nullable(v.object({ ...origin, course: CourseSchema })), null)),
 });
 
-/** All branches as plain data, but for the course of the one that is shown: that goes on, and stands in the address. */
+/**
+ * Serialises all branches to plain data. The current branch's action log is omitted, because it keeps growing
+ * and is stored in the URL.
+ */
 export function writeWays(all: readonly Branch[], current: number | null): unknown {
   const originOf = ({ id, from, common, leftOut }: Branch) => ({
     id,
@@ -41,7 +44,7 @@ export function writeWays(all: readonly Branch[], current: number | null): unkno
   return { shown, others };
 }
 
-/** Reads what `writeWays` wrote; null where it is anything else. */
+/** Parses the output of `serialiseBranches`. Returns null if the value is invalid. */
 export function readWays(written: unknown): Ways | null {
   const read = v.safeParse(WaysSchema, written);
   return read.success ? { ...read.output, others: read.output.others.filter((each) => each !== null) } : null;

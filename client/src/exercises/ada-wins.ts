@@ -2,20 +2,23 @@ import type { Exercise, Verdict } from './exercise.js';
 import { addFaults, begun } from './in-class.js';
 import { leaderless, losesPatience, nextElection } from './leaderless.js';
 
-/** The first to lose patience does so in so many ms. */
+/** Time left until the rival's election timeout when the challenge begins. */
 const leftMs = 10;
-/** Her messages are under way for so much longer than those of others. */
+/** Extra latency of the underdog's messages. */
 const farMs = 40;
 const slowMs = 120;
 
-/** Raft, without a leader: the one who would be the last to stand has to win, over somebody who is about to. */
+/**
+ * Raft challenge: make the node with the longest election timeout win against a rival that is about to time
+ * out.
+ */
 export const adaWins: Exercise = {
   tabs: 6,
   begin: async (lesson) => {
     const waiting = await leaderless(lesson, leftMs);
     const [rival, ...rest] = waiting;
     const last = rest.at(-1);
-    if (rival === undefined || last === undefined) throw new RangeError('four are up');
+    if (rival === undefined || last === undefined) throw new RangeError('expected four running nodes');
     await lesson.answer(lesson.host.quorate.faults.add({ kind: 'delay', from: last.id, to: '*', ms: farMs }));
     return [last, rival];
   },

@@ -9,18 +9,18 @@ import { savePizza } from './save-pizza.js';
 import { threeHadIt } from './three-had-it.js';
 import { twoTruths } from './two-truths.js';
 
-/** By the names of their texts, the easiest first. */
+/** All challenges, easiest first. The keys are the ids used in URLs, answer lines and UI strings. */
 export const exercises = {
-  halfTheClass,
-  adaWins,
-  nobodyWins,
-  lostWord,
-  savePizza,
-  rescueRed,
-  lastInTurn,
-  oldNews,
-  threeHadIt,
-  twoTruths,
+  halfTheClass: halfTheClass,
+  adaWins: adaWins,
+  nobodyWins: nobodyWins,
+  lostWord: lostWord,
+  savePizza: savePizza,
+  rescueRed: rescueRed,
+  lastInTurn: lastInTurn,
+  oldNews: oldNews,
+  threeHadIt: threeHadIt,
+  twoTruths: twoTruths,
 } as const;
 export type ExerciseName = keyof typeof exercises;
 export const exerciseNames = Object.keys(exercises) as readonly ExerciseName[];

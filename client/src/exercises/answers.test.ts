@@ -24,7 +24,7 @@ test('a name or reason cannot add a field or another answer', () => {
     expect(read(writeAnswer({ ...answer, why })).map(graded)).toEqual([graded(answer)]);
 });
 
-describe.each(['김민지', "Anne-Marie O'Brien", 'Tomás  Ruiz'])('the line of %s', (name) => {
+describe.each(['김민지', "Anne-Marie O'Brien", 'Tomás  Ruiz'])('an answer line with the name %s', (name) => {
   const line = writeAnswer({ ...answer, name });
   const expected = graded({ ...answer, name });
   const other = { ...answer, name: 'Jun' };
@@ -39,16 +39,16 @@ describe.each(['김민지', "Anne-Marie O'Brien", 'Tomás  Ruiz'])('the line of 
     ['escaped for Markdown', line.replace(/[|.-]/g, '\\$&')],
     ['prefixed by a messenger', `[민지] [오후 3:01] ${line}`],
     ['put in quotes', `“${line}”`],
-  ])('is still read when %s', (_how, damaged) => {
+  ])('is still parsed when %s', (_how, damaged) => {
     expect(read(damaged).map(graded)).toEqual([expected]);
   });
 
-  test.each(['\n', '\r\n> > '])('is still read when wrapped anywhere with %j', (wrap) => {
+  test.each(['\n', '\r\n> > '])('is still parsed when wrapped at any position with %j', (wrap) => {
     for (let at = 1; at < line.length; at += 1)
       expect(read(line.slice(0, at) + wrap + line.slice(at)).map(graded), `at ${at}`).toEqual([expected]);
   });
 
-  test('is read or reported as damaged when its end is cut off, and spares the next line', () => {
+  test('is parsed or reported as damaged when its end is cut off, without affecting the next line', () => {
     for (let at = 'quorate-0'.length; at < line.length; at += 1) {
       const lines = read(`${line.slice(0, at)}\nBye\n${writeAnswer(other)}`).map(graded);
       const hasName = line.slice(0, at).split('|').length > 2;
@@ -79,7 +79,7 @@ test.each([
   expect(read(line)).toEqual([{ problem, name: 'a', excerpt: line.slice(0, 80) }]);
 });
 
-test('keeps students’ lines behind any number of scraps, and counts what it leaves out', () => {
+test('keeps real answer lines that follow thousands of junk lines, and counts the omitted lines', () => {
   const scraps = Array.from({ length: 5_000 }, (_, i) => `quorate-1 ${i}`);
   const { lines, omitted } = readAnswers(
     [...scraps, `${mark} lostWord 0.1 | Jun`, writeAnswer(answer)].join('\n'),

@@ -1,7 +1,7 @@
 import { quorateVersion } from '@quorate/shared/core';
 import { type ExerciseName, exerciseNames, exercises } from './all.js';
 
-/** A student's solution to an exercise, with their explanation of why it worked. */
+/** A student's solution to a challenge, with their explanation of why it worked. */
 export type Answer = {
   readonly exercise: ExerciseName;
   /** The indexes of the moves that were made. */
@@ -13,9 +13,9 @@ export type Answer = {
 /** A pasted line that cannot be replayed. */
 export type UnreadableLine = {
   readonly problem: 'damaged' | 'homework' | 'otherVersion';
-  /** Empty if the name was lost. */
+  /** The student's name, or an empty string if it could not be read. */
   readonly name: string;
-  /** The start of the line, by which a teacher can find it in the pasted text. */
+  /** The start of the line, which helps the teacher find it in the pasted text. */
   readonly excerpt: string;
 };
 
@@ -31,24 +31,29 @@ const excerptLengthMax = 80;
 
 /** What mail programs and messengers insert when they wrap, quote or escape text. */
 const filler = String.raw`[\s>\\\p{Cf}]`;
-/** The `quorate-` that starts a line, even if it was wrapped, capitalised or given a typographic dash. */
+/**
+ * Matches the `quorate-` prefix of an answer line, even if it was wrapped, capitalised or given a typographic
+ * dash.
+ */
 const marker = new RegExp(
   [...'quorate', String.raw`[\p{Pd}−]`, String.raw`(?=\d|home-)`].join(`${filler}*`),
   'giu',
 );
 const fillers = new RegExp(filler, 'gu');
 const separator = /[|｜¦│]/g;
-/** The rest of a line whose marker was lost: the last move, then the name between separators. */
+/**
+ * Matches an answer line whose prefix was cut off: the last move, followed by the name between separators.
+ */
 const headless = /\d\s*\|([^|]*)\|/;
 
-/** Formats an answer as one line: `quorate-VERSION EXERCISE MOVES | NAME | WHY |`. */
+/** Formats an answer as one line: `quorate-VERSION CHALLENGE MOVES | NAME | WHY |`. */
 export function writeAnswer({ exercise, moves, name, why }: Answer): string {
   return `quorate-${quorateVersion} ${exercise} ${moves.join('.')} | ${nameOf(name)} | ${plain(why, whyLengthMax)} |`;
 }
 
 /**
- * Returns the distinct answer lines in untrusted pasted text, in their order, and ignores the text around them. Beyond `linesMax`, the lines least likely
- * to be a student's are left out, and `omitted` counts them.
+ * Extracts the distinct answer lines from untrusted pasted text, in order, and ignores the surrounding text.
+ * If there are more than `maxAnswerLines`, the least plausible ones are dropped and counted in `omitted`.
  */
 export function readAnswers(pasted: string): {
   readonly lines: readonly AnswerLine[];
@@ -82,7 +87,9 @@ function readSegment(text: string): readonly AnswerLine[] {
   return [line, ...headlessLines(rest.join('|'))];
 }
 
-/** Reads `VERSION EXERCISE MOVES`. Digits and letters alternate, so it needs no spaces. */
+/**
+ * Parses `VERSION CHALLENGE MOVES`. The fields alternate between digits and letters, so spaces are optional.
+ */
 function readHead(head: string): Pick<Answer, 'exercise' | 'moves'> | UnreadableLine['problem'] {
   const compact = head.normalize('NFKC').replace(fillers, '').toLowerCase();
   if (/^[\d.]*home-/.test(compact)) return 'homework';
@@ -112,7 +119,7 @@ function excerptOf(text: string): string {
   return firstLine(text).slice(0, excerptLengthMax);
 }
 
-/** Returns a name as it appears in answers and links. */
+/** Normalises and truncates a student's name for use in answer lines and links. */
 export function nameOf(typed: string): string {
   return plain(typed.normalize('NFC'), nameLengthMax);
 }
@@ -122,7 +129,7 @@ export function nameKey(name: string): string {
   return name.normalize('NFKD').replace(/[^\p{L}\p{N}]/gu, '');
 }
 
-/** Returns the text on one line, without anything that would start another field or answer. */
+/** Collapses text to one truncated line, and removes anything that would start another field or answer. */
 function plain(text: string, lengthMax: number): string {
   return text
     .replace(separator, ' ')

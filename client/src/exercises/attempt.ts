@@ -1,14 +1,14 @@
 import type { VirtualClass } from '../solo/virtual-class.js';
 import type { Cast, Exercise, Verdict } from './exercise.js';
 
-/** So long somebody watches what comes of a move, however little lab time that is, ms. */
+/** How long each move is played on screen, regardless of how much cluster time it covers. */
 const watchedMs = 4_000;
-/** Within so long the host has heard of all that has happened. */
+/** Maximum time for trace events to reach the host. */
 const toldWithinMs = 1_000;
 
 /**
- * One try at an exercise. The class stands still but for what a move takes, its virtual time included: so equal moves lead to the same, however long
- * somebody thinks, and what was done can be written down as the numbers of its moves.
+ * One attempt at a challenge. Virtual time advances only during moves, so the same moves always give the same
+ * result, and an attempt can be stored as a list of move indexes.
  */
 export class Attempt {
   readonly exercise: Exercise;
@@ -25,14 +25,14 @@ export class Attempt {
 
   static async begin({ exercise, lesson }: Pick<Attempt, 'exercise' | 'lesson'>): Promise<Attempt> {
     const { quorate } = lesson.host;
-    // Who has asked once is told from then on what happens at the other tabs.
+    // The first call subscribes the host to the other tabs' traces.
     quorate.trace();
     const cast = await exercise.begin(lesson);
     await standStill(lesson);
     return new Attempt(exercise, lesson, cast);
   }
 
-  /** What was done so far, by the numbers of the moves. */
+  /** The indexes of the moves made so far. */
   get moves(): readonly number[] {
     return this.#moves;
   }
@@ -41,11 +41,14 @@ export class Attempt {
     return this.#verdict;
   }
 
-  /** Does a move. Answers with the moment of the class's clock that has to come before `settle`. Throws `RangeError` where there is no such move. */
+  /**
+   * Makes a move and resolves to the virtual time that the caller must advance to before calling
+   * `finishMove`. Throws a `RangeError` if the move does not exist.
+   */
   async press(at: number): Promise<number> {
     const move = this.exercise.moves[at];
     if (move === undefined)
-      throw new RangeError(`there are ${this.exercise.moves.length} moves, and no ${at}`);
+      throw new RangeError(`there is no move ${at}: the challenge has ${this.exercise.moves.length} moves`);
     this.#moves.push(at);
     await move.play(this.lesson, this.cast);
     if (move.passesMs === 0) return this.lesson.clock.now();
@@ -55,14 +58,14 @@ export class Attempt {
     return this.lesson.clock.now() + watchedMs;
   }
 
-  /** All stands still again: what has it come to? */
+  /** Pauses the cluster after a move and evaluates the result. */
   async settle(): Promise<Verdict> {
     await standStill(this.lesson);
     this.#verdict = this.exercise.judge(this.lesson, this.cast);
     return this.#verdict;
   }
 
-  /** Does these moves, one after the other, without anybody looking. */
+  /** Makes the given moves in order, without real-time playback, and returns the final verdict. */
   async replay(moves: readonly number[]): Promise<Verdict> {
     for (const move of moves) {
       this.lesson.clock.advanceTo(await this.press(move));
@@ -75,6 +78,6 @@ export class Attempt {
 async function standStill(lesson: VirtualClass): Promise<void> {
   const { quorate } = lesson.host;
   if (!quorate.status().paused) await lesson.answer(quorate.pause());
-  // What the nodes tell of it is still on its way: without that the picture's clock goes on.
+  // Wait for the nodes' pause events, or the view's clock would keep running.
   lesson.advance(toldWithinMs);
 }

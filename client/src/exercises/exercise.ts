@@ -3,34 +3,43 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import type { VirtualClass } from '../solo/virtual-class.js';
 import type { VirtualTab } from '../solo/virtual-tab.js';
 
-/** The tabs that an exercise is about: whom its texts name, in their order. */
+/** The tabs that play a role in a challenge, in the order in which its texts refer to them. */
 export type Cast = readonly VirtualTab[];
 
-/** What can be done by one press. `cast`: as `begin` has answered. */
+/** An action that the student can take with one button. `actors` is the result of the challenge's `setUp`. */
 export type Move = {
-  /** Names its text. */
+  /** The key of the move's label in the UI strings. */
   readonly name: string;
   play(lesson: VirtualClass, cast: Cast): Promise<unknown>;
-  /** So much lab time passes after it, ms. */
+  /** Cluster time that passes after the move, in milliseconds. */
   readonly passesMs: number;
 };
 
-/** What has decided it, to be shown once more, and whom the text that says so names beside the cast. */
+/**
+ * The trace event that decided an attempt, which the UI can replay, and any extra nodes that the explanation
+ * names.
+ */
 export type Turn = { readonly event: TraceEvent; readonly nodes: readonly NodeId[] };
 
-/** `lost`: it can't be solved from here any more. `because` names the text that says why it is so. */
+/**
+ * The state of an attempt: `solved`, `open`, or `lost` if it can no longer be solved. `because` is the key of
+ * the explanation in the UI strings.
+ */
 export type Verdict = { readonly turn?: Turn | undefined } & (
   | { readonly is: 'solved' | 'lost'; readonly because: string }
   | { readonly is: 'open'; readonly because: string | null }
 );
 
-/** Something to bring about in a class of one's own, by at most four moves. */
+/** A goal to reach in a simulated cluster, using a choice of at most four different moves. */
 export type Exercise = {
-  /** With the host's, which only looks on. */
+  /** Number of tabs, including the host's, which usually only observes. */
   readonly tabs: number;
-  /** What it is about, where the nodes don't show that: who believes in a lease, or what each has heard. */
+  /** An extra panel to display: which nodes hold a lease, or which messages each node has delivered. */
   readonly shows?: 'leases' | 'heard';
-  /** Brings the class to where it begins; then all stands still. */
+  /**
+   * Brings the simulated room to the challenge's starting state and returns the actors. The caller then
+   * pauses the cluster.
+   */
   begin(lesson: VirtualClass): Promise<Cast>;
   readonly moves: readonly Move[];
   judge(lesson: VirtualClass, cast: Cast): Verdict;

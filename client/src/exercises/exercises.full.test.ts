@@ -4,17 +4,17 @@ import { exercisesEn } from '../strings/exercises.en.js';
 import { Attempt, beginningOf, exerciseNames, exercises } from './index.js';
 import { comesTo, failures, solutions, withoutMoment } from './testing/tries.js';
 
-/** A large school. */
+/** Student names, each of which seeds a different variant. */
 const students = Array.from({ length: 100 }, (_, i) => `student ${i}`);
 
-test.each(exerciseNames)('%s: its beginning is the one described, whoever tries it', async (name) => {
+test.each(exerciseNames)('the reference solution of %s works for 100 different student names', async (name) => {
   const unsolved: string[] = [];
   for (const student of students)
     if ((await comesTo(name, solutions[name], student)).is !== 'solved') unsolved.push(student);
   expect(unsolved).toEqual([]);
 });
 
-test.each(exerciseNames)('%s: what should fail does, says why, and where', async (name) => {
+test.each(exerciseNames)('known wrong solutions of %s fail with the expected explanation and decisive event', async (name) => {
   for (const [is, because, ...moves] of failures[name]) {
     expect(exercisesEn.all[name]?.because).toHaveProperty(because);
     for (const student of students.slice(0, 5)) {
@@ -28,10 +28,10 @@ test.each(exerciseNames)('%s: what should fail does, says why, and where', async
 const pressesMax = 5;
 const runs = 1_000;
 
-test.each(exerciseNames.slice(2))('%s is hardly ever solved by pressing anything', async (name) => {
+test.each(exerciseNames.slice(2))('random moves solve %s in fewer than 5% of attempts', async (name) => {
   const exercise = exercises[name];
   const chance = seedRandom(1, name);
-  /** By the moves that led there: many runs begin alike. */
+  /** Caches results by move prefix, because many runs start with the same moves. */
   const decided = new Map<string, boolean>();
   let solved = 0;
   for (let run = 0; run < runs; run++) {

@@ -3,7 +3,7 @@ import { exercisesEn } from '../strings/exercises.en.js';
 import { Attempt, beginningOf, exerciseNames, exercises } from './index.js';
 import { comesTo, solutions } from './testing/tries.js';
 
-test.each(exerciseNames)('%s is solved by its moves, and each has a text', async (name) => {
+test.each(exerciseNames)('%s is solved by its reference solution, and each of its moves has a label', async (name) => {
   const { is, because } = await comesTo(name, solutions[name]);
   expect(is).toBe('solved');
   const words = exercisesEn.all[name];
@@ -13,7 +13,7 @@ test.each(exerciseNames)('%s is solved by its moves, and each has a text', async
   expect(Object.keys(words?.moves ?? {}).sort()).toEqual(moves.map((move) => move.name).sort());
 });
 
-test('equal moves lead to the same, however the time between them was cut into pieces', async () => {
+test('the same moves produce the same trace regardless of the playback step size', async () => {
   const attempts = [0.7, 1_000].map(async (piece) => {
     const attempt = await Attempt.begin(beginningOf(exercises.lostWord, 'Minji'));
     for (const move of [0, 1, 3]) {
@@ -29,7 +29,7 @@ test('equal moves lead to the same, however the time between them was cut into p
   expect(pieces).toEqual(whole);
 });
 
-test('at the beginning the picture has heard that all stands still', async () => {
+test('the trace shows the cluster as paused when an attempt begins', async () => {
   const { lesson } = await Attempt.begin(beginningOf(exercises.oldNews, 'Minji'));
   expect(lesson.host.quorate.trace().findLast(({ type }) => type === 'pace')).toMatchObject({ paused: true });
 });
@@ -38,12 +38,12 @@ test.each([
   ['lost', 'delivery', ['saysHello', 'crash']],
   ['open', 'delivery', ['saysHello']],
   ['lost', 'peer', ['crash']],
-])('a try that has failed, and is %s, names the %s to go back to', async (state, type, moves) => {
+])('an unsolved attempt in state %s points to a %s event as the decisive one', async (state, type, moves) => {
   const { is, turn } = await comesTo('halfTheClass', moves);
   expect([is, turn?.event.type]).toEqual([state, type]);
 });
 
-test('everybody has a class of their own, and always the same', () => {
+test('gives each student name its own deterministic variant of a challenge', () => {
   const beginningFor = (name: string): string => {
     const { exercise, lesson } = beginningOf(exercises.lostWord, name);
     return [...lesson.tabs, ...exercise.moves].map((each) => each.name).join();

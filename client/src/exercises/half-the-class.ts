@@ -2,7 +2,7 @@ import { cutsBetween } from '../story/index.js';
 import type { Exercise } from './exercise.js';
 import { begun, heardBy, isUp, lastCrash, lastDelivery } from './in-class.js';
 
-/** Best-effort broadcast: half of the class hears something that the rest never will. */
+/** Best-effort broadcast challenge: get a message delivered at some nodes but never at the others. */
 export const halfTheClass: Exercise = {
   tabs: 6,
   begin: async (lesson) => {

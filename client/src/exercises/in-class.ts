@@ -6,9 +6,9 @@ import type { VirtualTab } from '../solo/virtual-tab.js';
 import { cutsBetween } from '../story/index.js';
 import type { Turn } from './exercise.js';
 
-/* What exercises do in their class, and ask it. */
+/* Helpers for setting up challenges and inspecting their simulated rooms. */
 
-/** All but the host's, which only looks on, take part. Answers with them. */
+/** Starts a protocol with every tab except the host as a voter, and returns the voters. */
 export async function start(
   lesson: VirtualClass,
   protocol: string,
@@ -19,7 +19,7 @@ export async function start(
   return voters;
 }
 
-/** Once somebody leads: all of them, that one first. */
+/** Waits until there is a leader, and returns the voters with the leader first. */
 export function leaderFirst(
   lesson: VirtualClass,
   voters: readonly VirtualTab[],
@@ -29,12 +29,14 @@ export function leaderFirst(
   return [leader, ...voters.filter((tab) => tab !== leader)];
 }
 
-/** Slow enough for copies to be on their way while somebody thinks. */
+/** A speed slow enough to pause while an entry is still being replicated. */
 const slow = 1 / 20;
 
-/** Whoever leads has written a word, and nobody else has it yet. */
+/**
+ * Submits a message at the leader, and advances time until the leader has appended it but no follower has.
+ */
 export async function write(lesson: VirtualClass, { quorate }: VirtualTab, word: string): Promise<void> {
-  // Who has not said anything has no session yet, whose entry would come first.
+  // Open the client's session first, so that the next log entry is the message itself.
   await lesson.answer(quorate.broadcast('hello'));
   lesson.advance(1_000);
   await lesson.answer(lesson.host.quorate.pace.set(slow));
@@ -43,18 +45,22 @@ export async function write(lesson: VirtualClass, { quorate }: VirtualTab, word:
   lesson.until(() => (quorate.status().lastIndex ?? 0) > (lastIndex ?? 0));
 }
 
-/** A word that may wait for ever: nobody is told how it ends but by what happens. */
+/**
+ * Starts a call without waiting for it, and ignores its failure. Use it for requests that may never complete.
+ */
 export function begun(call: Promise<unknown>): Promise<void> {
   call.catch(() => undefined);
   return Promise.resolve();
 }
 
-/** Whether a tab's node runs. */
+/** Whether a tab's node has not crashed. */
 export function isUp({ host }: VirtualClass, { id }: VirtualTab): boolean {
   return host.quorate.room().tabs.some((tab) => tab.id === id && tab.lab !== 'crashed');
 }
 
-/** What each tab has heard of what people said, by who said it and when: text to ids of those who have it. */
+/**
+ * Maps each broadcast, keyed by its origin, sequence number and text, to the nodes that have delivered it.
+ */
 export function heardBy({ host }: VirtualClass): ReadonlyMap<string, ReadonlySet<string>> {
   const heard = new Map<string, Set<string>>();
   for (const event of host.quorate.trace()) {
@@ -65,35 +71,35 @@ export function heardBy({ host }: VirtualClass): ReadonlyMap<string, ReadonlySet
   return heard;
 }
 
-/** That a word is decided: what was told of it first. Undefined where it is not, as far as anybody knows. */
+/** Returns the first trace event in which any node delivered this message, or undefined if none has. */
 export function decisionOf({ host }: VirtualClass, word: string): TraceEvent | undefined {
   return host.quorate.trace().find((event) => event.type === 'delivery' && event.preview === word);
 }
 
-/** The last event of which this holds, as what has decided a try. */
+/** Returns the last trace event that matches the predicate, as the decisive event of an attempt. */
 export function lastTurn({ host }: VirtualClass, is: (event: TraceEvent) => boolean): Turn | undefined {
   const event = host.quorate.trace().findLast(is);
   return event === undefined ? undefined : { event, nodes: [event.node] };
 }
 
-/** When a node was last heard to be down. */
+/** Returns the last event in which a node reported a peer as down. */
 export function lastCrash(lesson: VirtualClass): Turn | undefined {
   return lastTurn(lesson, (event) => event.type === 'peer' && !event.up);
 }
 
-/** When a node last delivered a word. */
+/** Returns the last event in which a node delivered a message. */
 export function lastDelivery(lesson: VirtualClass): Turn | undefined {
   return lastTurn(lesson, ({ type }) => type === 'delivery');
 }
 
 const leading: ReadonlySet<string | null> = new Set(['leader', 'leading', 'primary']);
 
-/** Whether a tab's node believes that it leads. */
+/** Whether a tab's node is in the leader role, according to its own state. */
 export function leads({ quorate }: VirtualTab): boolean {
   return leading.has(quorate.status().role);
 }
 
-/** Cuts that leave these tabs to each other: nobody else hears them, and they hear nobody else. */
+/** Returns the cut faults that partition the given tabs from all other tabs. */
 export function apart({ tabs }: VirtualClass, among: readonly VirtualTab[]) {
   const others = tabs.filter((tab) => !among.includes(tab));
   return cutsBetween(
@@ -102,7 +108,7 @@ export function apart({ tabs }: VirtualClass, among: readonly VirtualTab[]) {
   );
 }
 
-/** Nobody hears this tab any more, and it hears nobody. */
+/** Partitions one tab from all others, in both directions. */
 export async function cutOff(lesson: VirtualClass, tab: VirtualTab | undefined): Promise<void> {
   await addFaults(lesson, tab === undefined ? [] : apart(lesson, [tab]));
 }

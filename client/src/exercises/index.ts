@@ -12,12 +12,12 @@ const seed = 1;
 const teacher = 'Kim';
 const students = ['Ada', 'Jun', 'Minji', 'Tomás', 'Lea'];
 
-/** Where somebody begins: the class stands at its very first moment. */
+/** A challenge and a fresh simulated room in which to attempt it. */
 export type Beginning = { readonly exercise: Exercise; readonly lesson: VirtualClass };
 
 /**
- * Everybody who tries an exercise has a class of their own, drawn from their name: who plays whom, what comes of equal moves, and in which order those
- * stand. So the numbers that solve it for one rarely do so for another.
+ * Creates a student's own variant of a challenge. The name seeds the roles, the simulation and the order of
+ * the moves, so one student's solution rarely works for another.
  */
 export function beginningOf(exercise: Exercise, name: string): Beginning {
   const chance = seedRandom(seed, nameKey(name));

@@ -3,7 +3,10 @@ import { begun, decisionOf, isUp, lastCrash, lastDelivery, leads, start } from '
 
 const faulty = 1;
 
-/** PBFT: the lead goes round by turns. Whose turn comes last has to lead, and something has to be decided then. */
+/**
+ * PBFT challenge: force view changes until the last replica in the rotation is the primary, and then commit a
+ * request.
+ */
 export const lastInTurn: Exercise = {
   tabs: 5,
   begin: async (lesson) => {
@@ -44,7 +47,7 @@ export const lastInTurn: Exercise = {
       if (event.node !== last?.id || event.instance !== 'server') continue;
       if (event.type === 'role') isLeading = event.role === 'primary';
       if (event.type !== 'delivery') continue;
-      // Who is opened again reads once more what was decided before.
+      // A restarted replica delivers earlier requests again, and those do not count.
       if (isLeading && event.sequence > heard) return { is: 'solved', because: 'byTurns' };
       heard = Math.max(heard, event.sequence);
     }

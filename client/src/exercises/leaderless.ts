@@ -4,21 +4,24 @@ import type { VirtualTab } from '../solo/virtual-tab.js';
 import type { Turn } from './exercise.js';
 import { isUp, leads, start } from './in-class.js';
 
-/** Whoever has heard a leader in so many ms gives nobody a vote. */
+/** Minimum election timeout. A node that has received a leader's message within this time refuses to vote. */
 const patienceMs = 150;
-/** So far apart that the first to stand is mostly alone. */
+/** Maximum election timeout. The wide range means that the first candidate usually has no rival. */
 const patienceMaxMs = 3_000;
-/** The last of the wait goes by slowly: orders to a lab take some ms of real time. */
+/**
+ * Speed for the last part of the wait. It is slow because a pause takes a few milliseconds of real time to
+ * reach the nodes.
+ */
 const pace = 1 / 10;
 const slowlyMs = 50;
-/** The second stands so much later than the first: a vote takes less. */
+/** Minimum gap between the first two election timeouts. An election takes less time than this. */
 const apartMs = 150;
-/** Within so long the host has heard of all that has happened. */
+/** Maximum time for trace events to reach the host. */
 const toldWithinMs = 1_000;
 
 /**
- * Raft, whose leader has crashed. The others still wait, the first of them for `leftMs` more of the lab's time. Answers with them, the first to lose
- * patience first. No pre-votes: whoever stands asks for votes at once.
+ * Starts Raft without PreVote, crashes the leader, and pauses `remainingTimeoutMs` of cluster time before the
+ * first election timeout. Returns the remaining voters, ordered by timeout.
  */
 export async function leaderless(lesson: VirtualClass, leftMs: number): Promise<readonly VirtualTab[]> {
   const { host } = lesson;
@@ -38,7 +41,7 @@ export async function leaderless(lesson: VirtualClass, leftMs: number): Promise<
       .sort((a, b) => a.waitsMs - b.waitsMs);
     const [first, second] = rest;
     const soonMs = patienceMs + leftMs + slowlyMs;
-    if (first === undefined || second === undefined) throw new RangeError('five vote');
+    if (first === undefined || second === undefined) throw new RangeError('expected five voters');
     if (first.waitsMs > soonMs && second.waitsMs > first.waitsMs + apartMs) {
       await pass(lesson, first.waitsMs - leftMs - slowlyMs, 1);
       await pass(lesson, waitOf(lesson, first.tab) - leftMs, pace);
@@ -49,7 +52,7 @@ export async function leaderless(lesson: VirtualClass, leftMs: number): Promise<
   }
 }
 
-/** Lets so much of a paused lab's time go by. */
+/** Runs a paused cluster for `clusterMs` of cluster time at the given speed, and pauses it again. */
 async function pass(lesson: VirtualClass, labMs: number, at: number): Promise<void> {
   const { quorate } = lesson.host;
   await lesson.answer(quorate.pace.set(at));
@@ -59,7 +62,9 @@ async function pass(lesson: VirtualClass, labMs: number, at: number): Promise<vo
   lesson.advance(toldWithinMs);
 }
 
-/** How long a node of a paused lab still waits for a leader, ms; 0 where it does not. */
+/**
+ * Returns the milliseconds left on a node's election timer in a paused cluster, or 0 if the timer is not set.
+ */
 function waitOf({ host }: VirtualClass, { id }: VirtualTab): number {
   const events = host.quorate.trace().filter(({ node }) => node === id);
   const nowMs = events.at(-1)?.atMs ?? 0;
@@ -70,13 +75,19 @@ function waitOf({ host }: VirtualClass, { id }: VirtualTab): number {
   return (timers['election']?.dueAtMs ?? nowMs) - nowMs;
 }
 
-/** A node waits for a leader no longer, and asks for votes. Nothing comes of it where it leads, or is down. */
+/**
+ * Fires a node's election timer, so that it becomes a candidate. Does nothing if the node is the leader or
+ * has crashed.
+ */
 export async function losesPatience(lesson: VirtualClass, tab: VirtualTab | undefined): Promise<void> {
   if (tab === undefined || !isUp(lesson, tab) || leads(tab)) return;
   await lesson.answer(lesson.host.quorate.step({ node: tab.id, fire: 'election' }));
 }
 
-/** Who has won the first election since the leader has crashed, and whose vote made its majority; null while nobody has. */
+/**
+ * Returns the winner of the first election after the leader's crash and the voter that completed its
+ * majority, or null if no node has won yet.
+ */
 export function nextElection(lesson: VirtualClass): { readonly winner: NodeId; readonly turn: Turn } | null {
   const events = lesson.host.quorate.trace();
   const down = new Set(lesson.tabs.filter((tab) => !isUp(lesson, tab)).map(({ id }) => id));
@@ -88,7 +99,7 @@ export function nextElection(lesson: VirtualClass): { readonly winner: NodeId; r
     const isAnswer = event.type === 'delivered' && event.info.kind === 'RequestVoteResponse';
     return isAnswer && event.node === won.node ? [event.from] : [];
   });
-  // A majority was full with the last answer, and who leads waits for no more.
+  // The last response before the role change is the one that completed the majority.
   const nodes = [won.node, answers.at(-1) ?? won.node];
   return { winner: won.node, turn: { event: won, nodes } };
 }

@@ -2,7 +2,10 @@ import type { VirtualClass } from '../solo/virtual-class.js';
 import type { Exercise } from './exercise.js';
 import { cutOff, decisionOf, isUp, leaderFirst, start, write } from './in-class.js';
 
-/** Raft: a word that stands on the leader's disk has to vanish from all logs, and nothing else with it. */
+/**
+ * Raft challenge: make an uncommitted entry on the leader's disk disappear from every log, without losing any
+ * other entry.
+ */
 export const lostWord: Exercise = {
   tabs: 6,
   begin: async (lesson) => {
@@ -44,7 +47,10 @@ export const lostWord: Exercise = {
   },
 };
 
-/** Under whom leaders have written a word: more than one where its author's tab has asked a new leader for it. */
+/**
+ * Returns the terms in which a message was appended. There is more than one if the client retried with a new
+ * leader.
+ */
 function reignsOf({ host }: VirtualClass, word: string): ReadonlySet<number> {
   const written = host.quorate.trace().flatMap((event) => (event.type === 'written' ? event.entries : []));
   return new Set(written.filter(([, , , words]) => words === word).map(([, reign]) => reign));

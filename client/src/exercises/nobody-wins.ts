@@ -5,15 +5,15 @@ import type { Exercise } from './exercise.js';
 import { addFaults, begun, isUp } from './in-class.js';
 import { leaderless, losesPatience, nextElection } from './leaderless.js';
 
-/** The first to lose patience does so in so many ms: two elections fit in. */
+/** Time left until the first election timeout when the challenge begins, enough for two elections. */
 const leftMs = 100;
-/** Whoever is made to stand first is heard first. */
+/** Head start of the first candidate, so that its requests arrive first. */
 const aheadMs = 5;
 const slowMs = 120;
-/** Of five. */
+/** The majority of the five voters. */
 const majority = 3;
 
-/** Raft: an election that nobody wins, though no message is lost. */
+/** Raft challenge: cause a split vote without dropping any message. */
 export const nobodyWins: Exercise = {
   tabs: 6,
   begin: async (lesson) => (await leaderless(lesson, leftMs)).toReversed(),
@@ -36,14 +36,14 @@ export const nobodyWins: Exercise = {
     if (hasSplit(lesson, up)) return { is: 'solved', because: 'votesSplit' };
     const election = nextElection(lesson);
     if (election === null) return { is: 'open', because: null };
-    // The next one may still be won by nobody.
+    // The next election can still end in a split vote.
     return { is: 'open', because: 'tookVote', turn: election.turn };
   },
 };
 
-/** Whether everybody has given a vote in some term, and nobody has a majority. */
+/** Whether there is a term in which every running node has voted and no candidate has a majority. */
 function hasSplit({ host }: VirtualClass, voters: number): boolean {
-  /** By term and voter: for whom. */
+  /** The candidate that each node voted for, by term and then by voter. */
   const votes = new Map<number, Map<NodeId, NodeId>>();
   for (const event of host.quorate.trace()) {
     const vote = voteIn(event);
@@ -55,7 +55,10 @@ function hasSplit({ host }: VirtualClass, voters: number): boolean {
   });
 }
 
-/** Whoever stands votes for itself. */
+/**
+ * Returns the vote recorded in a trace event, or null if there is none. Becoming a candidate counts as a vote
+ * for oneself.
+ */
 function voteIn(event: TraceEvent): { readonly term: number; readonly to: NodeId } | null {
   if (event.type === 'role' && event.role === 'candidate') return { term: event.reign, to: event.node };
   if (event.type !== 'note' || event.code !== 'vote-granted') return null;

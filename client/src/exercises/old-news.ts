@@ -4,17 +4,20 @@ import { addFaults, begun, cutOff, lastTurn, leaderFirst, start } from './in-cla
 
 const path = '/lunch';
 const [before, after] = ['pizza', 'bulgogi'];
-/** So slow a clock lets its owner believe in a lease that has ended for all others. */
+/**
+ * A clock rate so slow that the leader still considers its lease valid after it has expired for all other
+ * nodes.
+ */
 const slowRate = 0.01;
 
-/** Multi-Paxos: whoever holds the lease has to read what is true no more. */
+/** Multi-Paxos challenge: make the lease holder serve a stale read. */
 export const oldNews: Exercise = {
   tabs: 6,
   shows: 'leases',
   begin: async (lesson) => {
     const cast = leaderFirst(lesson, await start(lesson, 'multi-paxos'));
     const [leader, writer] = cast;
-    // Who has not said anything has no session yet, which a minority can't give.
+    // Open the leader's session now, because it could not be committed during a partition.
     await lesson.answer(leader.quorate.openSession());
     if (writer !== undefined) await lesson.answer(writer.quorate.submit({ op: 'put', path, value: before }));
     lesson.advance(1_000);
@@ -50,7 +53,7 @@ export const oldNews: Exercise = {
     const asked = reads.findLast(({ type }) => type === 'invoke');
     const told = reads.findLast(({ type }) => type !== 'invoke');
     if (asked === undefined) return { is: 'open', because: null };
-    // A read under a lease is no event: what the leader had come to know before it is.
+    // A lease read produces no trace event, so point to the leader's last relevant event instead.
     const open = (because: string, type: TraceEvent['type']): Verdict => ({
       is: 'open',
       because,

@@ -2,18 +2,21 @@ import type { Exercise } from './exercise.js';
 import { apart, begun, cutOff, lastTurn, start } from './in-class.js';
 
 const pace = 1 / 20;
-/** Who has accepted it sits far away: his promises come so much later than those of others. */
+/** Extra latency of the acceptor that holds the value, so that its promises arrive after the others. */
 const farMs = 100;
-/** So much passes before somebody who has heard of an accepted value finishes it unasked. */
+/** Time before a node that knows of an accepted value completes the proposal on its own. */
 const askMs = 2_000;
 
-/** Paxos: what only one has on disk, who is away, has to be chosen, though nobody asks for it any more. */
+/**
+ * Paxos challenge: get a value chosen that only one crashed acceptor has accepted and that no proposer is
+ * requesting any more.
+ */
 export const rescueRed: Exercise = {
   tabs: 6,
   begin: async (lesson) => {
     const { host } = lesson;
     const [first, holder, ...rest] = await start(lesson, 'paxos', { askMs });
-    if (first === undefined || holder === undefined) throw new RangeError('five vote');
+    if (first === undefined || holder === undefined) throw new RangeError('expected five voters');
     await lesson.answer(host.quorate.pace.set(pace));
     await begun(first.quorate.propose('red'));
     lesson.until(() => first.quorate.status().role === 'proposing');

@@ -2,10 +2,16 @@ import type { VirtualTab } from '../solo/virtual-tab.js';
 import type { Exercise } from './exercise.js';
 import { apart, cutOff, decisionOf, leaderFirst, start, write } from './in-class.js';
 
-/** So long each cut takes, lab ms: while somebody is cut off the others go on with their election, which takes little more than twice that. */
+/**
+ * Cluster time that each cut move takes. The election continues meanwhile, and finishes after little more
+ * than two such moves.
+ */
 const cutMs = 60;
 
-/** ZAB: the leader was cut off, has crashed, and alone has a word on its disk. The others are about to begin an epoch without it. */
+/**
+ * ZAB challenge: commit an entry that only the crashed leader has on disk, before the other nodes establish a
+ * new epoch without it.
+ */
 export const savePizza: Exercise = {
   tabs: 6,
   begin: async (lesson) => {

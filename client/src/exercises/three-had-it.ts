@@ -5,7 +5,10 @@ import { apart, begun, decisionOf, leaderFirst, leads, start } from './in-class.
 import { losesPatience } from './leaderless.js';
 
 const pace = 1 / 20;
-/** Nobody stands unasked within the time that an exercise takes; one entry goes out after the other, so that a copy can be the last. */
+/**
+ * Election timeouts are too long to fire during the challenge. Entries are replicated one at a time, so that
+ * replication can stop after a specific entry.
+ */
 const options = {
   preVote: false,
   checkQuorum: false,
@@ -15,7 +18,10 @@ const options = {
   inflightMessagesMax: 1,
 };
 
-/** Raft, Figure 8: a word that three of five have on disk has to vanish, and no rule is broken. */
+/**
+ * Raft challenge (Figure 8 of the paper): get an entry overwritten although three of five nodes have stored
+ * it, without violating an invariant.
+ */
 export const threeHadIt: Exercise = {
   tabs: 6,
   begin: async (lesson) => {
@@ -23,22 +29,22 @@ export const threeHadIt: Exercise = {
     const cast = leaderFirst(lesson, await start(lesson, 'raft', options));
     const [leader, second, third, fourth, last] = cast;
     if (second === undefined || third === undefined || fourth === undefined || last === undefined)
-      throw new RangeError('five vote');
-    // Who has not said anything has no session yet, whose entry would come first.
+      throw new RangeError('expected five voters');
+    // Open the client's session first, so that the next log entry is the message itself.
     await lesson.answer(leader.quorate.broadcast('hello'));
     lesson.advance(1_000);
     await lesson.answer(host.quorate.pace.set(pace));
-    // (a) Two have it.
+    // (a) The entry is replicated to two nodes.
     await lesson.answer(host.quorate.faults.set(apart(lesson, [leader, second])));
     const before = lastIndexOf(second);
     await begun(leader.quorate.broadcast('pizza'));
     lesson.until(() => lastIndexOf(second) > before);
     await lesson.answer(host.quorate.crash(leader.id));
-    // (b) Another one leads, has an entry of its own, and nobody else does.
+    // (b) Another node becomes leader and appends an entry that it does not replicate.
     await elect(lesson, last);
     await lesson.answer(host.quorate.faults.set(apart(lesson, [last])));
     await lesson.answer(host.quorate.crash(last.id));
-    // (c) The first one leads again, and goes on with its copies.
+    // (c) The first leader is re-elected and replicates its entry to a third node.
     await lesson.answer(host.quorate.faults.set(apart(lesson, [second])));
     await lesson.answer(host.quorate.restart(leader.id));
     await elect(lesson, leader);
@@ -83,7 +89,10 @@ export const threeHadIt: Exercise = {
   },
 };
 
-/** Has a node stand until it is elected: in terms where votes have been given already it is not. */
+/**
+ * Forces election timeouts at a node until it wins. It may lose in terms in which the others have already
+ * voted.
+ */
 async function elect(lesson: VirtualClass, tab: VirtualTab): Promise<void> {
   const { quorate } = lesson.host;
   while (!leads(tab)) {

@@ -3,14 +3,17 @@ import type { VirtualTab } from '../solo/virtual-tab.js';
 import type { Exercise } from './exercise.js';
 import { begun, decisionOf, isUp, lastDelivery, leads, start } from './in-class.js';
 
-/** PBFT: two who are honest have to end up with different stores. One of four may be down or lie, and that must not be enough. */
+/**
+ * PBFT challenge: make two correct replicas diverge. One faulty replica out of four is tolerated, so it takes
+ * two.
+ */
 export const twoTruths: Exercise = {
   tabs: 5,
   shows: 'heard',
   begin: async (lesson) => {
     const { host } = lesson;
     const voters = await start(lesson, 'pbft');
-    // Who has not said anything has no session yet, whose entry would come first.
+    // Open each client's session first, so that later log entries are the messages themselves.
     for (const { quorate } of voters) await lesson.answer(quorate.broadcast('hello'));
     lesson.advance(1_000);
     const first = voters.findIndex(leads);
@@ -42,7 +45,8 @@ export const twoTruths: Exercise = {
     if (event !== undefined) return { is: 'solved', because: 'twoLied', turn: { event, nodes: [] } };
     const { liars } = lesson.host.quorate.room();
     const isSaid = decisionOf(lesson, 'tea') !== undefined;
-    // To be told to lie is no event: there is nothing to go back to before something is said.
+    // Making a node Byzantine produces no trace event, so there is nothing to point to before the first
+    // delivery.
     const turn = isSaid ? lastDelivery(lesson) : undefined;
     if (liars.length === 1) return { is: 'open', because: 'oneLies', turn };
     if (liars.length === 2)
@@ -54,13 +58,13 @@ export const twoTruths: Exercise = {
   },
 };
 
-/** Whoever is down can't be told to. */
+/** Makes a node equivocate. Does nothing if the node has crashed. */
 async function tellsTwoStories(lesson: VirtualClass, tab: VirtualTab | undefined): Promise<void> {
   if (tab !== undefined && isUp(lesson, tab))
     await lesson.answer(lesson.host.quorate.lies.add(tab.id, 'equivocating'));
 }
 
-/** What a node's store was told, in its order. */
+/** Returns a node's delivery events, in order. */
 function heardAt({ host }: VirtualClass, { id }: VirtualTab) {
   return host.quorate
     .trace()

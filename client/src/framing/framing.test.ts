@@ -13,7 +13,7 @@ import type { MeshViolation } from './lanes.js';
 
 type Received = { readonly lane: WireLane; readonly frame: Uint8Array };
 
-/** Cuts the frames into messages in the order given. */
+/** Packs the frames into messages in the given order. */
 function write(frames: readonly Received[]): Uint8Array[] {
   const writer = new MessageWriter();
   const messages: Uint8Array[] = [];
@@ -45,7 +45,7 @@ const protocolFrame = (length: number, fill?: number): Received => ({
   frame: frameOf(length, fill),
 });
 
-/** Comparing large frames byte by byte is slow with `toEqual`. */
+/** Summarises a frame as a hash, because comparing large frames with `toEqual` is slow. */
 const fingerprint = ({ lane, frame }: Received): string =>
   `${lane} ${frame.length} ${createHash('sha256').update(frame).digest('hex')}`;
 
@@ -54,7 +54,7 @@ const LAST = 0b1000;
 const PROTOCOL = 2;
 
 describe('framing', () => {
-  it('hands over frames that may be transferred one by one, from a Buffer too, whose slice is a view', () => {
+  it('delivers frames that can be transferred independently, even when the input is a Buffer', () => {
     const [message = new Uint8Array(0)] = write([protocolFrame(40, 1), protocolFrame(50, 2)]);
     const received: string[] = [];
     const violation = new FrameReader('main').read(Buffer.from(message.slice().buffer), (_lane, frame) => {
@@ -65,7 +65,7 @@ describe('framing', () => {
     expect(received).toEqual(['40 of 1', '50 of 2']);
   });
 
-  it('brings frames of any sizes and lanes back whole and in order', () => {
+  it('round-trips frames of any size and lane, in order', () => {
     const lane = fc.constantFrom<WireLane>('link', 'control', 'protocol');
     const size = fc.oneof(fc.nat(40), fc.integer({ min: 16_300, max: 16_400 }), fc.nat(60_000));
     fc.assert(
@@ -81,19 +81,19 @@ describe('framing', () => {
     );
   });
 
-  it('puts small frames into one message', () => {
+  it('packs many small frames into one message', () => {
     const frames = Array.from({ length: 100 }, (_, fill) => protocolFrame(60, fill));
     expect(write(frames).length).toBe(1);
   });
 
-  it('takes a frame of the largest size and refuses a larger one as oversized', () => {
+  it('accepts a frame of the maximum size and rejects a larger one as oversized', () => {
     expect(read(write([protocolFrame(FRAME_BYTES_MAX)])).received[0]?.frame.length).toBe(FRAME_BYTES_MAX);
     const tooLarge = read(write([protocolFrame(FRAME_BYTES_MAX + 1), protocolFrame(5)]));
     expect(tooLarge.codes).toEqual(['oversized']);
     expect(tooLarge.received).toEqual([protocolFrame(5)]);
   });
 
-  it('lets a frame of one lane pass between the segments of another', () => {
+  it("delivers a frame of one lane between the segments of another lane's frame", () => {
     const [head = new Uint8Array(), tail = new Uint8Array()] = write([protocolFrame(20_000)]);
     const [urgent = new Uint8Array()] = write([{ lane: 'control', frame: frameOf(3) }]);
     const { received } = read([head, urgent, tail]);
@@ -103,7 +103,7 @@ describe('framing', () => {
     ]);
   });
 
-  it('hands over frames in buffers of their own', () => {
+  it('delivers each frame in its own buffer', () => {
     const { received } = read(write([protocolFrame(4), protocolFrame(4)]));
     const buffers = received.map(({ frame }) => frame.buffer.byteLength);
     expect(buffers).toEqual([4, 4]);
@@ -119,34 +119,34 @@ describe('framing', () => {
       'wrong-version',
     ],
     ['unknown flags', Uint8Array.of(FRAMING_VERSION, 0x80 | PROTOCOL | FIRST | LAST, 0, 1, 7), 'malformed'],
-    ['a segment that is cut', Uint8Array.of(FRAMING_VERSION, PROTOCOL | FIRST | LAST, 0, 9, 7), 'malformed'],
-    ['a head that is cut', Uint8Array.of(FRAMING_VERSION, PROTOCOL | FIRST, 0, 1, 7), 'malformed'],
+    ['a truncated segment', Uint8Array.of(FRAMING_VERSION, PROTOCOL | FIRST | LAST, 0, 9, 7), 'malformed'],
+    ['a truncated header', Uint8Array.of(FRAMING_VERSION, PROTOCOL | FIRST, 0, 1, 7), 'malformed'],
     [
-      'a frame that is longer than announced',
+      'a frame that is longer than declared',
       Uint8Array.of(1, PROTOCOL | FIRST, 0, 1, 0, 0, 0, 1, 7),
       'malformed',
     ],
-    ['a frame that never began', Uint8Array.of(FRAMING_VERSION, PROTOCOL | LAST, 0, 1, 7), 'out-of-sequence'],
+    ['a continuation without a first segment', Uint8Array.of(FRAMING_VERSION, PROTOCOL | LAST, 0, 1, 7), 'out-of-sequence'],
     [
       'a lane of the other channel',
       Uint8Array.of(FRAMING_VERSION, 3 | FIRST | LAST, 0, 1, 7),
       'unexpected-lane',
     ],
     ['a message that is too long', new Uint8Array(MESSAGE_BYTES_MAX + 1).fill(1), 'oversized'],
-  ])('answers %s with a typed violation, and reads on', (_what, message, code) => {
+  ])('reports a typed violation for %s and continues reading', (_what, message, code) => {
     const { received, codes } = read([message, ...write([protocolFrame(5)])]);
     expect(codes).toEqual([code]);
     expect(received).toEqual([protocolFrame(5)]);
   });
 
-  it('passes over the rest of a frame that was dropped, as one violation', () => {
+  it('skips the rest of a dropped frame and reports only one violation', () => {
     const messages = write([protocolFrame(100_000), protocolFrame(3)]);
     const { received, codes } = read(messages.toSpliced(2, 0, Uint8Array.of(9, 9, 9, 9, 9)));
     expect(codes).toEqual(['wrong-version']);
     expect(received).toEqual([protocolFrame(3)]);
   });
 
-  it('never throws on hostile bytes, delivers nothing above the limit, and recovers at the next frame', () => {
+  it('never throws on arbitrary bytes, delivers no oversized frame, and recovers at the next frame', () => {
     const bytesMax = 1_000;
     const hostile = fc.array(
       fc.oneof(

@@ -1,21 +1,25 @@
 import { type ChannelName, type Lane, MeshViolation } from './lanes.js';
 
 /*
- * A message of a data channel holds one or more segments:
+ * A data channel message contains one or more segments:
  *
  *   message := version:u8 segment+
  *   segment := head:u8 length:u16 [frameLength:u32] payload[length]
- *   head    := lane (bits 0-1) | first (bit 2) | last (bit 3), the rest zero
+ *   head    := lane (bits 0-1) | first (bit 2) | last (bit 3), other bits zero
  *
- * frameLength stands only in the first segment of a frame that goes on. Numbers are big-endian. Each lane's
- * segments are in order, so a frame needs no number; segments of different lanes may alternate.
+ * `frameLength` is present only in the first segment of a multi-segment frame. Numbers are big-endian.
+ * Segments of one lane arrive in order, so frames need no sequence number. Segments of different lanes may be
+ * interleaved.
  */
 export const FRAMING_VERSION = 1;
-/** The largest message that every browser takes from every other. */
+/** The largest data channel message that all browsers can exchange with each other. */
 export const MESSAGE_BYTES_MAX = 16 * 1024;
 export const FRAME_BYTES_MAX = 4 * 1024 * 1024;
 
-/** The lanes of the wire: the mesh's own `link` messages go before those of its callers. */
+/**
+ * The lanes used on the wire: the callers' lanes plus `link`, which carries the mesh's own messages and has
+ * the highest priority.
+ */
 export type WireLane = 'link' | Lane;
 
 const LANE_CODES: Readonly<Record<WireLane, number>> = { link: 0, control: 1, protocol: 2, bulk: 3 };
@@ -26,7 +30,7 @@ const LAST = 0b1000;
 const SEGMENT_HEAD_BYTES = 3;
 const FRAME_LENGTH_BYTES = 4;
 
-/** The lanes of each channel, most urgent first. */
+/** The lanes that each data channel carries, in descending priority. */
 export const CHANNEL_LANES: Readonly<Record<ChannelName, readonly WireLane[]>> = {
   main: ['link', 'control', 'protocol'],
   bulk: ['bulk'],
@@ -34,7 +38,10 @@ export const CHANNEL_LANES: Readonly<Record<ChannelName, readonly WireLane[]>> =
 
 export const channelOf = (lane: WireLane): ChannelName => (lane === 'bulk' ? 'bulk' : 'main');
 
-/** Fills one message after the other in a buffer that it keeps; what `take` returns is valid until the next `put`. */
+/**
+ * Packs frames into data channel messages, reusing one buffer. The result of `takeMessage` is valid only
+ * until the next `put`.
+ */
 export class MessageWriter {
   readonly #bytes = new Uint8Array(MESSAGE_BYTES_MAX);
   readonly #view = new DataView(this.#bytes.buffer);
@@ -49,8 +56,8 @@ export class MessageWriter {
   }
 
   /**
-   * Adds as much of the frame, from `offset` on, as still fits, and returns the offset of what does not; the
-   * frame is complete when that is its length. Returns `null` if nothing fits.
+   * Appends as much of the frame as fits, starting at `offset`, and returns the offset of the first unwritten
+   * byte. The frame is complete when that equals its length. Returns `null` if nothing fits.
    */
   put(lane: WireLane, frame: Uint8Array, offset: number): number | null {
     const room = MESSAGE_BYTES_MAX - this.#length - SEGMENT_HEAD_BYTES;
@@ -83,7 +90,9 @@ export class MessageWriter {
 
 type Partial = { readonly bytes: Uint8Array<ArrayBuffer>; filled: number };
 
-/** Between two frames, within one, or within one that was dropped and whose rest is to be passed over. */
+/**
+ * The reassembly state of a lane: between frames, inside a frame, or skipping the rest of a dropped frame.
+ */
 type LaneReading =
   | { readonly kind: 'between' }
   | ({ readonly kind: 'within' } & Partial)
@@ -96,14 +105,14 @@ type Segment = {
   readonly lane: WireLane;
   readonly first: boolean;
   readonly last: boolean;
-  /** The length of the whole frame, where the segment tells it. */
+  /** The length of the whole frame, if the segment's header includes it. */
   readonly frameLength: number | null;
   readonly payload: Uint8Array;
 };
 
 /**
- * Puts the frames of one channel together again. It holds at most one unfinished frame a lane, of
- * `frameBytesMax` bytes; a message that breaks the format costs the frames it belongs to and no others.
+ * Reassembles frames from the messages of one data channel. It buffers at most one incomplete frame per lane,
+ * of up to `maxFrameBytes`. A malformed message loses only the frames that it belongs to.
  */
 export class FrameReader {
   readonly #channel: ChannelName;
@@ -116,8 +125,8 @@ export class FrameReader {
   }
 
   /**
-   * Reads one message and hands over each frame that it completes, in a buffer of its own.
-   * Returns the first violation, after which the rest of the message is dropped; `null` if there is none.
+   * Parses one message and calls `deliver` with each completed frame, in its own buffer. Returns the first
+   * violation and drops the rest of the message, or returns `null` if the message is valid.
    */
   read(
     message: unknown,
@@ -132,7 +141,7 @@ export class FrameReader {
       if (segment instanceof MeshViolation) return this.#dropUnfinished(segment);
       at = segment.payload.byteOffset - bad.byteOffset + segment.payload.length;
       const violation = this.#takeSegment(segment, deliver);
-      // The rest of this message may belong to frames of any lane, and is dropped with it.
+      // The rest of the message is dropped, and it may contain segments of any lane.
       if (violation !== null) return this.#dropUnfinished(violation);
     }
     return null;
@@ -146,7 +155,7 @@ export class FrameReader {
     if (!CHANNEL_LANES[this.#channel].includes(lane)) {
       return new MeshViolation(
         'unexpected-lane',
-        `the lane ${lane} does not belong on the ${this.#channel} channel`,
+        `the lane ${lane} is not allowed on the ${this.#channel} channel`,
       );
     }
     const reading = this.#reading.get(lane) ?? BETWEEN;
@@ -155,12 +164,13 @@ export class FrameReader {
       this.#reading.set(lane, last ? BETWEEN : SKIPPING);
       return new MeshViolation(
         'out-of-sequence',
-        `a frame of lane ${lane} began before the last one was complete`,
+        `a frame on lane ${lane} started before the previous one was complete`,
       );
     }
     this.#reading.set(lane, BETWEEN);
     if (last) {
-      // Not slice(): of the Buffer that simple-peer hands over it is a view, and whoever transfers it takes the whole message.
+      // Copy instead of calling slice(). On simple-peer's Buffer, slice() returns a view, and transferring
+      // that view would detach the whole message.
       deliver(lane, new Uint8Array(payload));
       return null;
     }
@@ -169,12 +179,12 @@ export class FrameReader {
       this.#reading.set(lane, SKIPPING);
       return new MeshViolation(
         'oversized',
-        `a frame of ${frameLength} bytes; send at most ${this.#frameBytesMax}`,
+        `the frame has ${frameLength} bytes; send at most ${this.#frameBytesMax}`,
       );
     }
     if (payload.length >= frameLength) {
       this.#reading.set(lane, SKIPPING);
-      return new MeshViolation('malformed', 'an unfinished frame holds as many bytes as it announced');
+      return new MeshViolation('malformed', 'the first segment of an incomplete frame already reaches the declared frame length');
     }
     const bytes = new Uint8Array(frameLength);
     bytes.set(payload);
@@ -193,11 +203,11 @@ export class FrameReader {
     }
     this.#reading.set(lane, last ? BETWEEN : SKIPPING);
     if (reading.kind === 'between') {
-      return new MeshViolation('out-of-sequence', `a frame of lane ${lane} goes on that never began`);
+      return new MeshViolation('out-of-sequence', `a continuation segment on lane ${lane} has no first segment`);
     }
     const filled = reading.filled + payload.length;
     if (last ? filled !== reading.bytes.length : filled >= reading.bytes.length) {
-      return new MeshViolation('malformed', `a frame of lane ${lane} is not as long as it announced`);
+      return new MeshViolation('malformed', `a frame on lane ${lane} does not match its declared length`);
     }
     reading.bytes.set(payload, reading.filled);
     if (last) {
@@ -219,21 +229,21 @@ export class FrameReader {
 
 function checkMessage(message: unknown): Uint8Array | MeshViolation {
   if (!(message instanceof Uint8Array)) {
-    return new MeshViolation('not-binary', 'a text message; send binary messages only');
+    return new MeshViolation('not-binary', 'received a text message; send binary messages only');
   }
   if (message.length > MESSAGE_BYTES_MAX) {
     return new MeshViolation(
       'oversized',
-      `a message of ${message.length} bytes; send at most ${MESSAGE_BYTES_MAX}`,
+      `the message has ${message.length} bytes; send at most ${MESSAGE_BYTES_MAX}`,
     );
   }
   if (message.length <= SEGMENT_HEAD_BYTES) {
-    return new MeshViolation('malformed', `a message of ${message.length} bytes holds no segment`);
+    return new MeshViolation('malformed', `a message of ${message.length} bytes is too short to contain a segment`);
   }
   if (message[0] !== FRAMING_VERSION) {
     return new MeshViolation(
       'wrong-version',
-      `framing version ${message[0]}; reload the page to get ${FRAMING_VERSION}`,
+      `unsupported framing version ${message[0]}; reload the page to get version ${FRAMING_VERSION}`,
     );
   }
   return message;
@@ -241,25 +251,25 @@ function checkMessage(message: unknown): Uint8Array | MeshViolation {
 
 function readSegment(bytes: Uint8Array, view: DataView, at: number): Segment | MeshViolation {
   if (at + SEGMENT_HEAD_BYTES > bytes.length)
-    return new MeshViolation('malformed', 'a segment ends within its head');
+    return new MeshViolation('malformed', 'the segment header is truncated');
   const head = view.getUint8(at);
   const lane = LANES[head & LANE_MASK];
   const first = (head & FIRST) !== 0;
   const last = (head & LAST) !== 0;
   if (lane === undefined || (head & ~(LANE_MASK | FIRST | LAST)) !== 0) {
-    return new MeshViolation('malformed', `a segment with the unknown head ${head}`);
+    return new MeshViolation('malformed', `unknown segment header ${head}`);
   }
   const length = view.getUint16(at + 1);
   let start = at + SEGMENT_HEAD_BYTES;
   let frameLength: number | null = null;
   if (first && !last) {
     if (start + FRAME_LENGTH_BYTES > bytes.length) {
-      return new MeshViolation('malformed', 'a segment ends within its head');
+      return new MeshViolation('malformed', 'the segment header is truncated');
     }
     frameLength = view.getUint32(start);
     start += FRAME_LENGTH_BYTES;
   }
   if (start + length > bytes.length)
-    return new MeshViolation('malformed', 'a segment is shorter than it announced');
+    return new MeshViolation('malformed', 'the segment is shorter than its declared length');
   return { lane, first, last, frameLength, payload: bytes.subarray(start, start + length) };
 }

@@ -1,10 +1,11 @@
 /**
- * `control` carries the system plane, `protocol` the lab plane, `bulk` telemetry and snapshots. Frames of one
- * lane arrive in order; control goes before protocol; bulk has a data channel of its own and blocks neither.
+ * A priority class for frames. `control` carries the control plane, `protocol` the data plane, and `bulk`
+ * telemetry and snapshots. Frames within a lane arrive in order. `control` is sent before `protocol`; `bulk`
+ * has its own data channel and blocks neither.
  */
 export type Lane = 'control' | 'protocol' | 'bulk';
 
-/** The two data channels of a link. */
+/** The names of a link's two data channels. */
 export type ChannelName = 'main' | 'bulk';
 
 export const violationCodes = [
@@ -19,7 +20,7 @@ export const violationCodes = [
 ] as const;
 export type ViolationCode = (typeof violationCodes)[number];
 
-/** A breach of the link's rules by what a peer sent. The message says what the sender has to do instead. */
+/** A violation of the link protocol by a peer. The error message says what the sender must do instead. */
 export class MeshViolation extends Error {
   override readonly name = 'MeshViolation';
   readonly code: ViolationCode;

@@ -11,7 +11,7 @@ const limits = {
 
 const queueOf = () => new SendQueue('main', new MessageWriter(), limits);
 
-/** The lanes and first bytes of what comes out at the other end. */
+/** Drains the queue and returns the lane and first byte of each frame that a receiver would get. */
 function drain(queue: SendQueue): string[] {
   const reader = new FrameReader('main');
   const out: string[] = [];
@@ -21,8 +21,8 @@ function drain(queue: SendQueue): string[] {
   return out;
 }
 
-describe('the send queue of a channel', () => {
-  it('empties link before control before protocol, each in order', () => {
+describe('SendQueue', () => {
+  it('sends link frames first, then control, then protocol, preserving the order within each lane', () => {
     const queue = queueOf();
     queue.push('protocol', Uint8Array.of(1));
     queue.push('protocol', Uint8Array.of(2));
@@ -32,7 +32,7 @@ describe('the send queue of a channel', () => {
     expect(queue.isEmpty).toBe(true);
   });
 
-  it('lets control overtake a protocol frame that is half sent', () => {
+  it('sends a control frame ahead of the rest of a partly sent protocol frame', () => {
     const queue = queueOf();
     const reader = new FrameReader('main');
     const out: string[] = [];
@@ -45,7 +45,7 @@ describe('the send queue of a channel', () => {
     expect(out).toEqual(['control 10', `protocol ${2 * MESSAGE_BYTES_MAX}`]);
   });
 
-  it('refuses what exceeds the frames or bytes of a lane, and leaves the other lanes alone', () => {
+  it("rejects frames beyond a lane's frame or byte limit without affecting other lanes", () => {
     const queue = queueOf();
     expect([1, 2, 3, 4, 5].map((byte) => queue.push('link', Uint8Array.of(byte)))).toEqual([
       true,
@@ -60,7 +60,7 @@ describe('the send queue of a channel', () => {
     expect(queue.push('bulk', new Uint8Array(1))).toBe(false);
   });
 
-  it('counts the bytes that still wait, and has room again once they are out', () => {
+  it('counts queued bytes and frees capacity as they are sent', () => {
     const queue = queueOf();
     queue.push('protocol', new Uint8Array(100_000));
     expect(queue.bytes).toBe(100_000);
@@ -76,7 +76,7 @@ describe('the send queue of a channel', () => {
     expect(queue.push('protocol', new Uint8Array(100_000))).toBe(true);
   });
 
-  it('keeps the order over thousands of frames that come and go', () => {
+  it('preserves the order of thousands of queued frames', () => {
     const queue = queueOf();
     const expected: string[] = [];
     for (let index = 0; index < 4_000; index += 1) {

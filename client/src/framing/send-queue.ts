@@ -3,7 +3,7 @@ import type { ChannelName } from './lanes.js';
 
 export type QueueLimits = { readonly bytesMax: number; readonly framesMax: number };
 
-/** Every lane but the mesh's own holds at least two frames of the largest size. */
+/** Send queue limits per lane. Every lane except `link` can hold at least two frames of the maximum size. */
 export const QUEUE_LIMITS: Readonly<Record<WireLane, QueueLimits>> = {
   link: { bytesMax: 64 * 1024, framesMax: 256 },
   control: { bytesMax: 2 * FRAME_BYTES_MAX, framesMax: 4_096 },
@@ -11,7 +11,10 @@ export const QUEUE_LIMITS: Readonly<Record<WireLane, QueueLimits>> = {
   bulk: { bytesMax: 4 * FRAME_BYTES_MAX, framesMax: 16_384 },
 };
 
-/** Taken messages are cut off the front only now and then, since cutting moves all that is left. */
+/**
+ * The number of sent frames after which the queue's array is compacted. Compaction is batched because it
+ * copies all remaining frames.
+ */
 const TAKEN_MAX = 1_024;
 
 class LaneQueue {
@@ -19,7 +22,7 @@ class LaneQueue {
   readonly #limits: QueueLimits;
   #frames: Uint8Array[] = [];
   #head = 0;
-  /** How much of the frame at the head is in messages already. */
+  /** The number of bytes of the first queued frame that have already been written to messages. */
   #offset = 0;
   bytes = 0;
 
@@ -40,7 +43,10 @@ class LaneQueue {
     return true;
   }
 
-  /** Moves frames into the message until it is full (false) or the lane is empty (true). */
+  /**
+   * Writes queued frames into the current message. Returns true if the lane is now empty, or false if the
+   * message is full.
+   */
   fill(writer: MessageWriter): boolean {
     for (;;) {
       const frame = this.#frames[this.#head];
@@ -64,7 +70,9 @@ class LaneQueue {
   }
 }
 
-/** The frames that wait for one channel of one link: bounded lanes, emptied in the order of their urgency. */
+/**
+ * Queues outgoing frames for one data channel. Each lane is bounded, and lanes are drained in priority order.
+ */
 export class SendQueue {
   readonly #lanes: readonly LaneQueue[];
   readonly #writer: MessageWriter;
@@ -82,12 +90,17 @@ export class SendQueue {
     return this.#lanes.every((lane) => lane.count === 0);
   }
 
-  /** Whether the frame has found room; a frame that has not is lost, and the caller has to count it. */
+  /**
+   * Queues a frame. Returns false if the lane is full, in which case the frame is dropped and the caller must
+   * count the loss.
+   */
   push(lane: WireLane, frame: Uint8Array): boolean {
     return this.#lanes.find((queue) => queue.lane === lane)?.push(frame) ?? false;
   }
 
-  /** The next message, to be sent before the next call; `null` if nothing waits. */
+  /**
+   * Returns the next message, or `null` if the queue is empty. The message must be sent before the next call.
+   */
   next(): Uint8Array<ArrayBuffer> | null {
     for (const lane of this.#lanes) {
       if (!lane.fill(this.#writer)) break;

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { fullMeshOf, parseAddress, searchOf } from './address.js';
 import { browserName } from './browser-name.js';
 
-describe('the address', () => {
+describe('page routes', () => {
   test.each([
     ['', { page: 'front', room: null, key: null }],
     ['?host=1&name=Ada', { page: 'host', name: 'Ada', room: null }],
@@ -15,11 +15,11 @@ describe('the address', () => {
     ['?room=maple-otter-42&key=abcd', { page: 'front', room: 'maple-otter-42', key: 'abcd' }],
     ['?key=abcd', { page: 'front', room: null, key: null }],
     ['?room=maple-otter-42&watch=1', { page: 'watch', room: 'maple-otter-42', key: null }],
-  ])('%s says where to go', (search, address) => {
+  ])('parses the query string "%s" into a route', (search, address) => {
     expect(parseAddress(search)).toEqual(address);
   });
 
-  test('that is shown brings this very node back', () => {
+  test('round-trips join and watch routes through the query string', () => {
     const address = { page: 'join', room: 'maple-otter-42', name: 'tiger 2 & co', key: null } as const;
     expect(parseAddress(searchOf(address))).toEqual(address);
     const watch = { page: 'watch', room: 'maple-otter-42', key: 'mq4zk7h2ws3apx6d' } as const;
@@ -28,14 +28,14 @@ describe('the address', () => {
   });
 
   test.each(['', '?mesh=', '?mesh=0', '?mesh=2.5', '?mesh=all'])(
-    '%j leaves the full mesh as it is',
+    'ignores the missing or invalid mesh parameter in %j',
     (search) => {
       expect(fullMeshOf(search)).toBeUndefined();
     },
   );
 });
 
-describe('the browser', () => {
+describe('describeBrowser', () => {
   test.each([
     [
       'Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/156.0.0.0 Safari/537.36',
@@ -50,7 +50,7 @@ describe('the browser', () => {
       'Mozilla/5.0 (Windows NT 10.0) AppleWebKit/537.36 Chrome/156.0.0.0 Safari/537.36 Edg/156.0',
       'Edge/laptop',
     ],
-  ])('of %s has a name', (userAgent, name) => {
+  ])('identifies the browser and device in %s', (userAgent, name) => {
     expect(browserName(userAgent)).toBe(name);
   });
 });

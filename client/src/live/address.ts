@@ -1,6 +1,6 @@
 /**
- * The page that the address bar asks for: `/?host=1&name=NAME`, `/?room=CODE&name=NAME`, `/?room=CODE&watch=1`, or the front page. A link
- * to a room also carries `key`, the beginning of the host's id; null where it does not.
+ * The page that a URL requests: `/?host=1&name=NAME`, `/?room=CODE&name=NAME`, `/?room=CODE&watch=1`, or the
+ * home page. `key` is the prefix of the host's node id from an invitation link, or null if the link has none.
  */
 export type Address =
   | { readonly page: 'front'; readonly room: string | null; readonly key: string | null }
@@ -20,15 +20,16 @@ export function parseAddress(search: string): Address {
 }
 
 /**
- * `mesh=N`: the largest room in which this tab is linked to all others. For tests of large rooms with few tabs, and to look at
- * the overlay in a small one. Undefined where the address says nothing that makes sense.
+ * Parses `mesh=N`, the largest room size at which this tab links to every other tab. A low value makes a
+ * small room use the partial mesh, for tests and demonstrations. Returns undefined if the parameter is
+ * missing or invalid.
  */
 export function fullMeshOf(search: string): number | undefined {
   const given = Number(new URLSearchParams(search).get('mesh') ?? Number.NaN);
   return Number.isSafeInteger(given) && given > 0 ? given : undefined;
 }
 
-/** The search that brings this very node back. */
+/** Builds the query string with which a reload rejoins the room as the same node or watcher. */
 export function searchOf(
   address: Exclude<Address, { page: 'front' } | { page: 'host' }>,
   fullMesh?: number,

@@ -10,7 +10,7 @@ import {
 } from './alone-address.js';
 import { otherMaker, signed } from './made-by.js';
 
-test('the address holds the moment, and what it can’t have is left out', () => {
+test('parses challenge and playground URLs and drops invalid values', () => {
   const first = { exercise: 'halfTheClass', name: '', moves: [], tries: 1 };
   expect(parseAloneAddress('')).toEqual(first);
   expect(parseAloneAddress('?exercise=constructor&moves=__proto__.0&tries=-3')).toEqual({
@@ -31,7 +31,7 @@ test('the address holds the moment, and what it can’t have is left out', () =>
   expect(parseAloneAddress('?free=1e9')).toEqual({ tabs: 5 });
 });
 
-test('the address of a run in which somebody is a node holds protocol, seed and the answers so far', () => {
+test('parses the protocol, seed and previous answers in a quiz URL', () => {
   expect(nodeRunIn('?node=paxos&seed=12')).toEqual({ protocol: 'paxos', seed: 12, given: [] });
   const run = { protocol: 'paxos', seed: 3, given: ['no', 'tea', 'yes'] } as const;
   expect(nodeRunIn(signed(nodeSearch(run)))).toEqual(run);
@@ -42,7 +42,7 @@ test('the address of a run in which somebody is a node holds protocol, seed and 
     expect(nodeRunIn(`?node=constructor&seed=${seed}`)).toEqual({ protocol: 'raft', seed: 1, given: [] });
 });
 
-test('an address names the version that has written it', () => {
+test('detects a URL that was created by a different version', () => {
   expect(otherMaker(signed('?exercise=lostWord&moves=0'))).toBeNull();
   expect(otherMaker('?exercise=lostWord')).toBeNull();
   expect(otherMaker('?exercise=lostWord&v=0.0.9')).toBe('0.0.9');
@@ -59,7 +59,7 @@ test('recognises links that were made with a removed feature', () => {
     expect(removedFeatureIn(hash)).toBeNull();
 });
 
-test('an address that was cut short is told from one that holds no course', () => {
+test('distinguishes a truncated action log from a URL without one', () => {
   const course = { deeds: [{ atMs: 5, action: 'start', given: [{ protocol: 'raft' }] }], nowMs: 900 };
   const letters = writeCourse(course);
   expect(shownIn(`#stage~1.5@${letters}`)).toEqual({ course, past: 1.5 });

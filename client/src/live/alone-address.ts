@@ -7,21 +7,24 @@ import { signed } from './made-by.js';
 export const tabsInClass = 5;
 const tabsMax = 40;
 
-/** `?exercise=lostWord&name=Minji&moves=0.2.1&tries=2`, or `?answers` for what was handed in. */
+/**
+ * The state of a challenge page, as in `?exercise=lostWord&name=Minji&moves=0.2.1&tries=2`. `?answers` opens
+ * the grading view.
+ */
 export type ExerciseAddress = {
   readonly exercise: ExerciseName;
-  /** Whose class it is, which is drawn from it; empty where nobody has said. */
+  /** The student's name, which seeds their variant of the challenge. It is empty if none was given. */
   readonly name: string;
   readonly moves: readonly number[];
   readonly tries: number;
-  /** A teacher reads what was handed in. */
+  /** Whether the page shows the teacher's view for grading submitted answers. */
   readonly isReading?: boolean;
 };
 
-/** `?free=9`: a class of nine, with nothing to bring about. */
+/** The state of a playground page without a challenge. `?free=9` requests nine tabs. */
 export type FreeAddress = { readonly tabs: number };
 
-/** What the address of the solo lab asks for. What it can't have is left out. */
+/** Parses the query string of the playground page. Invalid values are dropped or replaced by defaults. */
 export function parseAloneAddress(search: string): ExerciseAddress | FreeAddress {
   const params = new URLSearchParams(search);
   const [first = null] = exerciseNames;
@@ -44,7 +47,10 @@ export function parseAloneAddress(search: string): ExerciseAddress | FreeAddress
   };
 }
 
-/** `?node=raft&seed=3&given=yes.no`: the run in which somebody is a node; null where the address asks for none. */
+/**
+ * Parses a quiz URL such as `?node=raft&seed=3&given=yes.no`. Returns null if the URL does not request a
+ * quiz.
+ */
 export function nodeRunIn(search: string): NodeRun | null {
   const params = new URLSearchParams(search);
   if (!params.has('node')) return null;
@@ -56,24 +62,32 @@ export function nodeRunIn(search: string): NodeRun | null {
   };
 }
 
-/** `nodeRunIn` reads it. */
+/** Builds the query string of a quiz, the inverse of `parseQuizRoute`. */
 export function nodeSearch({ protocol, seed, given }: NodeRun): string {
   return `?node=${protocol}&seed=${seed}${given.length === 0 ? '' : `&given=${given.join('.')}`}`;
 }
 
-/** Behind the screen's name in the fragment, which no server is sent. */
+/**
+ * Separates the screen name from the action log in the URL fragment, which browsers do not send to the
+ * server.
+ */
 const courseMark = '~';
 
 /**
- * Precedes the course when a past moment is shown: `2.5@` is halfway between the third and fourth timeline events. Older links also have a run number,
- * as in `1:2.5@`, where 0 is the current run.
+ * Matches the prefix of the action log that selects a past position: `2.5@` is halfway between the third and
+ * fourth timeline events. Older links also have a run number, as in `1:2.5@`, where 0 is the current run.
  */
 const pastMark = /^(?:(\d+):)?([\d.]+)@/;
 
-/** How far a class has come, and what is looked at of it. */
+/**
+ * The playground state stored in a URL: the action log, and the past timeline position being viewed, if any.
+ */
 export type Shown = { readonly course: Course; readonly past: number | null };
 
-/** What an address holds of a class: its beginning where it says nothing, and null where what it says can't be read. */
+/**
+ * Parses the playground state in a URL fragment. Returns the initial state if the fragment has none, or null
+ * if it is corrupt.
+ */
 export function shownIn(hash: string): Shown | null {
   const [, written = ''] = hash.split(courseMark);
   if (written === '') return beginning;
@@ -92,7 +106,10 @@ export function removedFeatureIn(hash: string): 'savedRun' | 'earlierRun' | null
   return (pastMark.exec(written)?.[1] ?? '0') === '0' ? null : 'earlierRun';
 }
 
-/** The address holds this moment from now on. `ways` are kept beside it for a reload, and are no part of what is sent to somebody. */
+/**
+ * Writes the playground state to the URL. The other branches go into `history.state`, so they survive a
+ * reload but are not part of a shared link.
+ */
 export function showCourse({ course, past }: Shown, ways: unknown): void {
   const mark = past === null ? '' : `${Number(past.toFixed(5))}@`;
   const [screen = ''] = location.hash.split(courseMark);
@@ -108,7 +125,10 @@ export function exerciseSearch({ exercise, name, moves, tries }: ExerciseAddress
   return `?${params}`;
 }
 
-/** Loads the page anew. Where that came from a laptop that has left, it stays as it is, and says so. */
+/**
+ * Navigates to the same page with a new query string. If the server is no longer reachable, it throws and
+ * leaves the current page open.
+ */
 export async function load(search: string): Promise<void> {
   if (window.location.protocol !== 'file:')
     await fetch(window.location.pathname, { method: 'HEAD' }).catch(() => {

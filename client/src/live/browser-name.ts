@@ -1,4 +1,7 @@
-/** The kind of this browser, for the list of tabs: `Chrome/phone`; the screen has the words. Only a hint; nothing depends on it. */
+/**
+ * Derives a label such as `Chrome/phone` from a user agent string. It is only displayed in the tab list and
+ * affects no behaviour.
+ */
 export function browserName(userAgent: string): string {
   const brand = /Edg\//.test(userAgent)
     ? 'Edge'

@@ -11,7 +11,10 @@ import { seatProver } from './signatures.js';
 
 const deviceKey = 'quorate.check-device';
 
-/** Begins what the address asks for: `?host=1` opens a check, `?room=CODE` takes part in one. Any other address asks which. */
+/**
+ * Starts the network check that the URL requests: `?host=1` opens one and `?room=CODE` joins one. Any other
+ * URL shows a page that offers both.
+ */
 export async function openCheck(search: string): Promise<CheckPage> {
   const params = new URLSearchParams(search);
   const code = params.get('room');
@@ -31,7 +34,7 @@ export async function openCheck(search: string): Promise<CheckPage> {
   };
 }
 
-/** Asks for the wake lock as a room does, and tells what has come of it. */
+/** Requests the screen wake lock, as a room does, and returns a signal with the result. */
 function keepScreenOn() {
   const isAnswered = signal(false);
   void keepAwake().then(() => {
@@ -45,7 +48,7 @@ function keepScreenOn() {
   });
 }
 
-/** Resolves once the connection knows where to go. */
+/** Resolves to the addresses for phones once the signaling server has been located. */
 async function findPlaces(signaling: Signaling): Promise<ReadonlySignal<Places>> {
   const server = new PageServer(signaling, new URL('..', window.location.href));
   const url = await server.found;

@@ -6,17 +6,20 @@ import { BrowserError } from '../browser/index.js';
 import { SignalingError } from '../mesh/index.js';
 import { isHostKey } from '../room/index.js';
 
-/** Throws `QuorateError` where what was typed can't be a room's code. */
+/** Normalises a room code typed by the user. Throws a `QuorateError` if it is not a valid code. */
 export function checkCode(typed: string): string {
   const code = v.safeParse(RoomCodeSchema, normaliseRoomCode(typed));
   if (code.success) return code.output;
   throw new QuorateError('unknown-room', `A ${describeIssues(code.issues, 'code')}.`);
 }
 
-/** Throws where a link names a host by a key that is none: a shorter one would fit many hosts. */
+/**
+ * Validates the host key from an invitation link, and throws if it is malformed. A truncated key could match
+ * many hosts.
+ */
 export function checkHostKey(given: string | null): string | null {
   if (given === null || isHostKey(given)) return given;
-  throw new QuorateError('bad-link', 'The host’s key in the link is not whole. Copy the link again.');
+  throw new QuorateError('bad-link', 'The host key in this link is incomplete. Copy the link again.');
 }
 
 const knownCodes: { readonly [code: string]: QuorateErrorCode } = {

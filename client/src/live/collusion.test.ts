@@ -15,7 +15,7 @@ const plain: Scenario = {
   pace: 1,
 };
 
-describe('two of four PBFT replicas that collude, one of them the primary', () => {
+describe('collusion between the primary and one backup of four PBFT replicas', () => {
   test.each<Partial<Scenario>>([
     {},
     { seed: 2, first: 'backup', backup: 1, before: 'commit', submitter: 2 },
@@ -24,12 +24,12 @@ describe('two of four PBFT replicas that collude, one of them the primary', () =
     { seed: 5, after: 'reload-colluders', byHost: 'backup' },
     { seed: 1, first: 'backup', before: 'view-change', between: 'reload-host' },
     { seed: 6, between: 'reload-host', byHost: 'primary', submitter: 1 },
-  ])('violate agreement with the next command: %o', async (varied) => {
+  ])('violates agreement on the next command: %o', async (varied) => {
     await collusionTrial({ ...plain, ...varied });
   });
 });
 
-test('a primary that colludes alone follows the protocol, also after its partner has stopped', async () => {
+test('a colluding primary follows the protocol once its partner has stopped colluding', async () => {
   const { lesson, replicas, primary, backups } = await pbftClass(7);
   const [partner = primary] = backups;
   for (const { id, quorate } of [primary, partner]) await lesson.answer(quorate.lies.add(id, 'colluding'));

@@ -10,7 +10,10 @@ import { browserPage } from './page.js';
 import { playerName, rememberPlayer } from './player.js';
 import { SoloApp } from './solo-app.js';
 
-/** A class of one's own with something to bring about. Its address holds the moment. */
+/**
+ * The application for attempting a challenge in a simulated room. The moves made so far are stored in the
+ * URL.
+ */
 export class ExerciseApp extends SoloApp {
   readonly #exercise = signal<Exercising | null>(null);
   readonly #grader = new Grader();
@@ -45,7 +48,7 @@ export class ExerciseApp extends SoloApp {
     };
   }
 
-  /** Goes where the address says. */
+  /** Sets up the challenge and replays the moves in the URL. */
   async enter(): Promise<void> {
     const address = this.#address;
     const beginning = beginningOf(exercises[address.exercise], address.name);
@@ -54,7 +57,7 @@ export class ExerciseApp extends SoloApp {
       this.#attempt = await Attempt.begin(beginning);
       await this.#attempt.replay(address.moves);
     });
-    // The browser may have known the name.
+    // The name may have come from local storage, so write it to the URL.
     if (!address.isReading) history.replaceState(null, '', signed(exerciseSearch(address)));
     this.#show(false);
   }
@@ -69,14 +72,14 @@ export class ExerciseApp extends SoloApp {
       await this.#passTo(await attempt.press(move));
       await attempt.settle();
     } finally {
-      // After a failure, too: Undo must remove this move and not the one before it.
+      // Record the move even after a failure, so that Undo removes this move and not the one before it.
       this.#address = { ...this.#address, moves: attempt.moves };
       this.#show(false);
     }
     history.replaceState(null, '', signed(exerciseSearch(this.#address)));
   }
 
-  /** Lets the class's time pass as real time does, until its clock shows this, and not a moment longer. */
+  /** Advances the simulation in real time until its clock reaches exactly `untilMs`. */
   #passTo(untilMs: number): Promise<void> {
     const { clock } = this.lesson;
     return new Promise((resolve) => {
@@ -108,7 +111,7 @@ export class ExerciseApp extends SoloApp {
     };
   }
 
-  /** The class begins anew, and comes to the moment that the address holds. */
+  /** Reloads the page with a new route, which replays the challenge from the start. */
   #go(address: ExerciseAddress): Promise<void> {
     return load(exerciseSearch(address));
   }

@@ -1,14 +1,20 @@
 import type { App } from '../views/index.js';
 import { parseAddress } from './address.js';
 
-/** Back and Forward between the front page and a room: the page is loaded anew where the address says something else. */
+/**
+ * Reloads the page when the Back or Forward button moves between the home page and a room, or between two
+ * rooms.
+ */
 export function followAddress(app: App): void {
   addEventListener('popstate', () => {
     if (isElsewhere(app)) window.location.reload();
   });
 }
 
-/** A change of the hash alone, which says the screen within a room, is no other place. */
+/**
+ * Whether the URL refers to a different page or room than the app shows. The fragment is ignored, because it
+ * only selects a screen.
+ */
 function isElsewhere(app: App): boolean {
   const address = parseAddress(window.location.search);
   const isAtFront = app.page.peek() === 'front';

@@ -5,15 +5,23 @@ import type { FreeLab } from '../views/index.js';
 import { browserPage } from './page.js';
 import { SoloApp } from './solo-app.js';
 
-/** The class may fall behind by so much more before its events are placed anew. */
+/**
+ * Additional lag behind real time that is tolerated before the offset applied to event timestamps is updated.
+ */
 const steadyMs = 50;
-/** Some minutes of a machine that is too slow for its class. */
+/**
+ * Maximum number of lag samples, enough for a few minutes on a machine that cannot keep up with the
+ * simulation.
+ */
 const delaysMax = 4_096;
-/** The screens over one way that a class of one's own has gone. */
+/** The application that displays one branch of the playground. */
 export class FreeApp extends SoloApp {
   readonly play: Play;
   override readonly lab: FreeLab;
-  /** By how much the class's clock is behind this page's, and from when on. */
+  /**
+   * History of how far the simulation's clock lags behind the page's clock, with the time at which each value
+   * took effect.
+   */
   #delays: readonly { readonly fromMs: number; readonly ms: number }[] = [];
 
   constructor(play: Play, lab: FreeLab) {
@@ -24,7 +32,10 @@ export class FreeApp extends SoloApp {
     this.see(play.lesson, play.lesson.host);
   }
 
-  /** Whoever listens hears first what was told before. */
+  /**
+   * Subscribes to trace events, after first replaying the buffered events to the listener. Returns an
+   * unsubscribe function.
+   */
   override onTrace(listener: (events: readonly TraceEvent[]) => void): () => void {
     const behindMs = this.behindMs();
     listener(withCrashes(this.play.told.all).map((event) => ({ ...event, wallMs: event.wallMs + behindMs })));
@@ -32,7 +43,7 @@ export class FreeApp extends SoloApp {
   }
 
   override look(): void {
-    // It tells all, always: whoever only looks at something must change nothing.
+    // The trace subscription is fixed, because changing the view must not affect the simulation.
   }
 
   async pass(ms: number): Promise<void> {
@@ -40,7 +51,7 @@ export class FreeApp extends SoloApp {
     this.hasEnded();
   }
 
-  /** The moment of the class's clock that was shown at a moment of this page's. */
+  /** Converts a time on the page's clock to the virtual time that was being displayed then. */
   momentAt(wallMs: number): number {
     const { page } = this.lesson.host.room;
     const delay = this.#delays.findLast(({ fromMs }) => fromMs <= wallMs) ?? this.#delays[0];
@@ -48,7 +59,10 @@ export class FreeApp extends SoloApp {
     return Math.max(0, Math.min(wallMs - (delay?.ms ?? this.behindMs()) - begunMs, this.play.nowMs));
   }
 
-  /** Steady for as long as can be: each change moves what happens against what has happened. */
+  /**
+   * Returns the simulation's lag behind real time. The value changes as rarely as possible, because each
+   * change shifts new events relative to old ones.
+   */
   override behindMs(): number {
     const ms = super.behindMs();
     const last = this.#delays.at(-1);

@@ -28,7 +28,9 @@ beforeEach(() => {
 });
 afterEach(() => end());
 
-/** A class of so many on a page that is loaded at this address, and what is shown of it. */
+/**
+ * Opens a playground with this many tabs at the current URL. Returns helpers to advance time and read the UI.
+ */
 async function entered(tabs: number) {
   const shown: App[] = [];
   const play = new FreePlay(
@@ -38,19 +40,19 @@ async function entered(tabs: number) {
   );
   const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
   const address = shownIn(location.hash);
-  if (address === null) throw new Error('the address can be read');
+  if (address === null) throw new Error('expected a valid URL');
   await Promise.all([play.enter(address, history.state), pass(500)]);
   return {
     pass,
     now: () => {
       const [app] = shown.slice(-1);
-      if (app?.lab?.exercise !== null) throw new Error('there is a class to play with');
+      if (app?.lab?.exercise !== null) throw new Error('expected a playground');
       return { app, lab: app.lab, quorate: app.quorate, screen: screenOf(app) };
     },
   };
 }
 
-test('the address holds what was done, and how far the class has come', async () => {
+test('stores the actions and the elapsed time in the URL', async () => {
   const { now, pass } = await entered(3);
   await Promise.all([now().quorate.start({ protocol: 'raft' }), pass(6_000)]);
   const course = shownIn(location.hash)?.course;
@@ -58,7 +60,7 @@ test('the address holds what was done, and how far the class has come', async ()
   expect(course?.nowMs).toBeGreaterThan(4_000);
 });
 
-test('the same moment is gone on from in another branch, as the page has shown it', async () => {
+test('creates a paused branch at the selected past time, with the state that was displayed then', async () => {
   const { now, pass } = await entered(3);
   await Promise.all([now().quorate.start({ protocol: 'raft' }), pass(5_000)]);
   const [first, { leader }] = [now().app, now().quorate.status()];
@@ -77,7 +79,7 @@ test('the same moment is gone on from in another branch, as the page has shown i
   ]);
 });
 
-test('a branch tells its past as the class did that it has left, with who had crashed and has come back', async () => {
+test('a new branch shows the same timeline as its parent, including crashes and restarts', async () => {
   const { now, pass } = await entered(3);
   const storyOf = ({ store }: Screen) => store.now.value.story.moments.map(({ kind }) => kind);
   const first = new Screen(now().app, signal(reducers));
@@ -92,7 +94,7 @@ test('a branch tells its past as the class did that it has left, with who had cr
   expect(storyOf(second)).toEqual(storyOf(first));
 });
 
-test('the class stands still as soon as a rule is broken', async () => {
+test('pauses on the first invariant violation when asked to', async () => {
   const { now, pass } = await entered(3);
   const { lab, quorate } = now();
   await Promise.all([quorate.start({ protocol: 'raft' }), pass(5_000)]);
@@ -109,7 +111,7 @@ test('the class stands still as soon as a rule is broken', async () => {
   expect(lab.stopsAtBreak.value).toBe(false);
 });
 
-/** A class of three that has decided on tea, and lost its leader then. */
+/** Opens a three-node playground, commits "tea" and then crashes the leader. */
 async function afterCrash() {
   const page = await entered(3);
   const { now, pass } = page;
@@ -118,12 +120,12 @@ async function afterCrash() {
   await Promise.all([quorate.broadcast('tea'), pass(1_000)]);
   await Promise.all([quorate.crash(quorate.status().leader ?? ''), pass(2_000)]);
   const crash = now().lab.done().at(-1);
-  if (crash === undefined) throw new Error('somebody was crashed');
+  if (crash === undefined) throw new Error('expected a crash action');
   expect(standingOf(screen)).toBeNull();
   return { ...page, crash };
 }
 
-test('a branch says what has happened on the way that it has left and not here, also after a reload', async () => {
+test('a branch describes how it differs from its parent, also after a reload', async () => {
   const { now, pass, crash } = await afterCrash();
   await Promise.all([now().lab.leaveOut(crash), pass(1_000)]);
   const standing = {
@@ -140,7 +142,7 @@ test('a branch says what has happened on the way that it has left and not here, 
   expect(standingOf(reloaded.screen)).toEqual(standing);
 });
 
-test('the address holds the moment of the past that is looked at, whichever screen is chosen', async () => {
+test('restores the viewed past position after a reload, even if the screen was changed', async () => {
   const { now, pass } = await afterCrash();
   const shown = ({ store }: Screen) => store.past.shown.value?.view.story.moments.map(({ kind }) => kind);
   for (let back = 0; back < 3; back += 1) now().screen.stepBack();
@@ -151,14 +153,14 @@ test('the address holds the moment of the past that is looked at, whichever scre
   expect(shown((await entered(3)).now().screen)).toEqual(['leads', 'decided']);
 });
 
-test('a message of the past is lost in a branch, which says that nothing has come of it', async () => {
+test('dropping a past message creates a branch, which reports that the outcome is unchanged', async () => {
   const { now, pass } = await entered(3);
   const { quorate, screen } = now();
   await Promise.all([quorate.start({ protocol: 'raft' }), pass(2_000)]);
   await Promise.all([quorate.pace.set(1 / 20), pass(1_000)]);
   await Promise.all([quorate.broadcast('tea'), pass(8_000)]);
   const sent = screen.store.now.value.landed.findLast(({ info }) => info.entries > 0);
-  if (sent === undefined) throw new Error('tea was sent');
+  if (sent === undefined) throw new Error('expected a message with an entry');
   screen.goBack(sent.sentMs + 2);
   await Promise.all([settle(screen, { flight: sent, at: { x: 0, y: 0 } }, 'lose'), pass(1_000)]);
   expect(now().screen.trouble.value).toBeNull();
@@ -172,7 +174,7 @@ test('a message of the past is lost in a branch, which says that nothing has com
 });
 
 test.each(runnableProtocols('log'))(
-  '%s runs on until a word is decided, and then until the next',
+  '%s: running until the next commit pauses once per committed command',
   async (protocol) => {
     const { now, pass } = await entered(4);
     const { quorate, screen } = now();
@@ -183,7 +185,7 @@ test.each(runnableProtocols('log'))(
     screen.say('tea');
     await pass(1_000);
     expect([quorate.status().stoppedAt, decided()]).toEqual(['commit', ['tea']]);
-    // Others commit it, too: who follows, and who leads next.
+    // Followers and the next leader also commit the entry, which must not pause the run again.
     const { leader } = quorate.status();
     await Promise.all([quorate.crash(leader ?? ''), pass(500)]);
     await Promise.all([quorate.step({ until: 'commit' }), pass(3_000)]);
@@ -197,7 +199,7 @@ test('a new run inherits no branches, actions or timeline events, even after a r
   const { quorate } = now();
   await Promise.all([quorate.resume(), pass(500)]);
   await Promise.all([quorate.crash(), pass(1_000)]);
-  // A start that is refused begins nothing.
+  // A rejected start does not begin a new run.
   await Promise.all([expect(quorate.start({ protocol: 'zab' })).rejects.toThrow(), pass(500)]);
   expect(now().lab.branches.value).toHaveLength(2);
   await Promise.all([quorate.stop(), pass(1_000)]);
@@ -231,7 +233,7 @@ test('neither the list of actions nor a branch name identifies a secret Byzantin
   expect(labels.join()).not.toContain(screen.nameOf(secret));
 });
 
-test('an action in a link that throws does not stop the replay of the others', async () => {
+test('continues replaying a link’s actions after one of them throws', async () => {
   const deeds = [
     { atMs: 1_000, action: 'groups.show', given: ['no such run'] },
     { atMs: 1_500, action: 'start', given: [{ protocol: 'raft' }] },
@@ -243,7 +245,7 @@ test('an action in a link that throws does not stop the replay of the others', a
 test.each([
   ['this tab’s', true],
   ['another', false],
-])('%s node, crashed in the previous run, does not appear to crash in the next', async (_which, isSelf) => {
+])('%s node that crashed in the previous run does not appear to crash in the next run', async (_which, isSelf) => {
   // The race only shows at a real display's frame rate.
   vi.stubGlobal('requestAnimationFrame', (draw: () => void) => setTimeout(draw, 16));
   const { now, pass } = await entered(3);
@@ -256,7 +258,7 @@ test.each([
     pass(1_000),
   ]);
   await Promise.all([quorate.stop(), pass(1_210)]);
-  // As the Start button does.
+  // The Start button makes the same two calls.
   await Promise.all([quorate.pace.set(1 / 21).then(() => quorate.start({ protocol: 'zab' })), pass(1_000)]);
   expect(screen.store.now.value.run).toBe(quorate.status().run);
   expect(screen.store.now.value.story.moments).toEqual([]);

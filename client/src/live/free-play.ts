@@ -10,27 +10,40 @@ import { FreeApp } from './free-app.js';
 import { inRealTime } from './in-real-time.js';
 import { browserPage } from './page.js';
 
-/** Tabs in all classes that follow together, on a laptop and on a phone: each takes some megabytes, and a share of the processor. */
+/**
+ * Total number of simulated tabs allowed in all replay checkpoints, by device type. Each tab costs several
+ * megabytes and some CPU time.
+ */
 const followingTabs = { laptop: 100, phone: 40 } as const;
 const narrowPx = 720;
-/** With so many, half a minute of ten is the most that is left to go. */
+/**
+ * Maximum number of replay checkpoints. With this many, rewinding a ten-minute run replays at most 30
+ * seconds.
+ */
 const followersMax = 20;
 const followersGapMinMs = 15_000;
-/** To begin a larger class once more takes so long that it would be felt. */
+/** Larger rooms get no replay checkpoints, because creating one would block the page noticeably. */
 const followedTabsMax = 12;
 const followEveryMs = 200;
 const followRestMs = 10;
-/** So long the followers may work at once: longer while nothing on the page moves. */
+/**
+ * Time slice for advancing the checkpoints. It is longer while the run is paused and nothing is animating.
+ */
 const followForMs = { running: 4, still: 35 } as const;
-/** A branch is drawn before a follower begins anew in the place of the one that it has taken. */
+/**
+ * Delay after switching branches before checkpoint work resumes, so that the new branch is rendered first.
+ */
 const followAfterMs = 500;
 const judgeEveryMs = 100;
-/** Browsers take no more than three addresses a second. */
+/** Interval between URL updates. Browsers allow only about three history updates per second. */
 const addressEveryMs = 400;
-/** While nothing but time passes, fewer do. */
+/** Interval between URL updates while only the time changes. */
 const addressOldMs = 2_000;
 
-/** A class of one's own to play with, and all ways that it has gone, on a page. The address holds the one that is shown, and its moment; a reload finds the others, too. */
+/**
+ * Runs the playground: a simulated room that the user can experiment with, rewind and branch. The URL stores
+ * the current branch, and `history.state` preserves the other branches across reloads.
+ */
 export class FreePlay {
   readonly #lab: FreeLab;
   readonly #show: (app: App) => void;
@@ -45,7 +58,7 @@ export class FreePlay {
   #ways: unknown = null;
   #written = { what: '', atMs: 0 };
 
-  /** `begin`: always the same class. `show` puts an app on the page. */
+  /** `createRoom` must return an identical initial room on every call. `show` mounts an app on the page. */
   constructor(tabs: number, begin: () => VirtualClass, show: (app: App) => void, onTheWay?: OnTheWay) {
     this.#show = show;
     const following = followingTabs[innerWidth < narrowPx ? 'phone' : 'laptop'];
@@ -76,7 +89,10 @@ export class FreePlay {
     };
   }
 
-  /** Comes to where a course has ended, and has time pass from then on. `ways`: what the page had kept beside its address. */
+  /**
+   * Replays the action log from the URL and then runs the simulation in real time. `savedBranches` comes from
+   * `history.state`.
+   */
   async enter({ course, past }: Shown, ways: unknown = null): Promise<void> {
     await this.#branches.enter(course, readWays(ways));
     this.#shown();
@@ -96,7 +112,7 @@ export class FreePlay {
     every(addressEveryMs, async () => this.#writeAddress());
   }
 
-  /** Has the followers work, in short turns, for as long as they have something to do. */
+  /** Advances the replay checkpoints in short time slices until they have caught up. */
   async #haveFollow(): Promise<void> {
     const { scheduler } = browserPage;
     while (scheduler.now() - this.#shownAtMs >= followAfterMs) {
@@ -169,7 +185,7 @@ export class FreePlay {
   }
 }
 
-/** Does something now and then, and never twice at once. */
+/** Runs an asynchronous task repeatedly, waiting `ms` between runs so that they never overlap. */
 function every(ms: number, run: () => Promise<void>): void {
   const next = async (): Promise<void> => {
     await run();

@@ -8,7 +8,7 @@ afterEach(() => vi.restoreAllMocks());
 
 const exercise = 'nobodyWins';
 
-/** Returns the line of a student who solved the exercise and then made `extra` further moves. */
+/** Returns the answer line of a student who solved the challenge and then made `extra` further moves. */
 function lineOf(name: string, extra = 0): string {
   const all: readonly string[] = beginningOf(exercises[exercise], name).exercise.moves.map(
     (move) => move.name,
@@ -22,7 +22,7 @@ function lineOf(name: string, extra = 0): string {
 const gradesOf = ({ table }: Grader) =>
   table.value.rows.map((row) => ('problem' in row ? row.problem : row.grade));
 
-test('a line that throws is marked, and the others are graded', async () => {
+test('marks an answer line whose replay throws, and grades the other lines', async () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   vi.spyOn(Attempt.prototype, 'press').mockRejectedValueOnce(new Error('broken'));
   const grader = new Grader();
@@ -32,7 +32,7 @@ test('a line that throws is marked, and the others are graded', async () => {
   expect(warn).toHaveBeenCalledOnce();
 });
 
-test('a long line does not delay a short one, and a new paste cancels it', async () => {
+test('grades short answer lines first, and cancels a long replay when new text is pasted', async () => {
   const grader = new Grader();
   const press = vi.spyOn(Attempt.prototype, 'press');
   const grading = grader.grade(`${lineOf('Ann', 40)}\n${lineOf('Zoe')}`);
@@ -47,7 +47,7 @@ test('a long line does not delay a short one, and a new paste cancels it', async
   expect(press).toHaveBeenCalledTimes(solutions[exercise].length);
 });
 
-test('a name that was wrapped and normalised in transit still solves the exercise', async () => {
+test('accepts an answer whose name was line-wrapped and Unicode-normalised in transit', async () => {
   const grader = new Grader();
   await grader.grade(lineOf("김민지 O'Neil").replace('민', '\n> 민').replace("'", '’').normalize('NFD'));
   expect(gradesOf(grader)).toEqual(['solved']);

@@ -13,7 +13,10 @@ export class Grader {
   #grades = new Map<string, Grade>();
   #parsed: Parsed | null = null;
 
-  /** Replaces the table. Resolves when every line has a grade or other text has been pasted. */
+  /**
+   * Grades the pasted text and replaces the table. Resolves when every line has a grade, or when a later call
+   * supersedes this one.
+   */
   async grade(pasted: string): Promise<void> {
     const parsed = readAnswers(pasted);
     const answers = parsed.lines.flatMap((line) => ('problem' in line ? [] : [line]));
@@ -39,7 +42,8 @@ export class Grader {
         if (this.#parsed !== parsed) return 'pending';
         await attempt.replay([move]);
       }
-      // A line is only offered for a solved exercise, so any other result means that it is not the original line.
+      // The page produces an answer line only for a solved challenge, so any other result means that the line
+      // was altered.
       return attempt.verdict.is === 'solved' ? 'solved' : 'mismatch';
     } catch (cause) {
       console.warn('An answer could not be replayed:', cause);

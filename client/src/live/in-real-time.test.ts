@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { VirtualClock } from '../mesh/virtual-network.js';
 import { inRealTime } from './in-real-time.js';
 
-test('a class goes on as real time does, and is not hurried after a sleep', () => {
+test('advances virtual time with real time, and catches up at most 100 ms after a sleep', () => {
   const real = new VirtualClock();
   const lesson = new VirtualClock();
   const stop = inRealTime(real, (ms) => lesson.advance(ms));
@@ -15,7 +15,7 @@ test('a class goes on as real time does, and is not hurried after a sleep', () =
   expect(lesson.now()).toBe(1_100);
 });
 
-test('a machine that is too slow for it slows the class, and not the page', () => {
+test('slows the simulation instead of blocking the page on a slow machine', () => {
   let nowMs = 0;
   let due = (): void => undefined;
   const real = {

@@ -2,12 +2,18 @@ import type { Scheduler } from '../mesh/index.js';
 
 const tickMs = 20;
 const stepMs = 5;
-/** A bound on the time that a tab makes up for after it was hidden or its machine slept. */
+/** Maximum time that the simulation catches up on after the tab was hidden or the machine slept. */
 const behindMaxMs = 100;
-/** So long a tick may work: the rest is the page's. A class that needs more goes slower than real time. */
+/**
+ * CPU budget per tick, which keeps the page responsive. A simulation that needs more runs slower than real
+ * time.
+ */
 const workMaxMs = 12;
 
-/** Has virtual time pass as real time does, never faster: `advance` may take a few turns of promises for it. Answers with a function that ends it. */
+/**
+ * Calls `advance` periodically so that virtual time follows real time and never runs ahead of it. `advance`
+ * may be asynchronous. Returns a function that stops the calls.
+ */
 export function inRealTime(
   real: Pick<Scheduler, 'now' | 'after'>,
   advance: (ms: number) => void | Promise<void>,

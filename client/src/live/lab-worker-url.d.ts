@@ -1,5 +1,7 @@
-/** Where the lab's worker lies: `client/vite.config.ts` builds it. */
-declare module 'lab-worker-url' {
+/**
+ * A virtual module, provided by `client/vite.config.ts`, that exports the URL of the node worker's script.
+ */
+declare module 'node-worker-url' {
   const url: string;
   export default url;
 }

@@ -38,17 +38,20 @@ import { PageServer } from './server/page-server.js';
 import { linkIdentity, seatProver, signerOf } from './signatures.js';
 import { isWorkerMissing, keepWorker, startWorker } from './start-worker.js';
 
-/** This page's place in its room. A watching page has an id for its links, and no identity to come back as. */
+/**
+ * This page's identity in its room. A watching page has a temporary node id for its links and no persistent
+ * identity.
+ */
 type Seat = {
   readonly nodeId: NodeId;
-  /** The key that proves its id. */
+  /** The key pair that proves ownership of the node id. */
   readonly proves: FreshIdentity;
   readonly code: string;
   readonly name: string;
   readonly claim: Claim | null;
 };
 
-/** The name of a page that only watches, for the server and the other tabs. */
+/** The member name of a watch-only page, as the server and other tabs see it. */
 const watcherName = 'Watching';
 /** Start-up reports that it is slow after this time, and keeps waiting. */
 const slowStartMs = 5_000;
@@ -61,13 +64,13 @@ function seatOf(claim: Claim, code: string): Seat {
   return { nodeId, proves: claim.identity, code, name, claim };
 }
 
-/** The first version of a new room, signed by its host. */
+/** Creates the first version of a new room's document, signed by its host. */
 function found({ identity }: Claim, code: string): Promise<RoomVersion> {
   const document = createDocument(code, identity.nodeId, Date.now(), strings.value.control.words);
   return new Promise((resolve, reject) =>
     foundRoom(signerOf(identity), document, (version) => {
       if (version === null)
-        reject(new QuorateError('internal', 'The browser could not sign. Reload this tab.'));
+        reject(new QuorateError('internal', 'The browser could not create a signature. Reload this tab.'));
       else resolve(version);
     }),
   );
@@ -87,7 +90,7 @@ function createLab({ identity, origin }: Claim, listener: LabListener): Lab {
   });
 }
 
-/** The live application: a room on real links, with a lab in a worker. */
+/** The application for a real room, with WebRTC links and a node running in a Web Worker. */
 export class LiveApp extends RoomSignals implements App {
   readonly page: Signal<'front' | 'joining' | 'room' | 'error'> = signal('front');
   readonly problem: Signal<Problem | null> = signal(null);
@@ -99,7 +102,7 @@ export class LiveApp extends RoomSignals implements App {
   );
   readonly nodeFailure: Signal<NodeFailure | null> = signal(null);
   readonly #isPacketRefused = signal(false);
-  /** The browser has refused to keep the room as it is now. */
+  /** Whether the latest room state has not been saved, because the save failed or is slow. */
   readonly #isUnkept = signal(false);
   readonly #isChunkMissing = signal(false);
   /** The server rejects this page's version of the signaling protocol. */
@@ -120,7 +123,7 @@ export class LiveApp extends RoomSignals implements App {
   readonly #signaling = new Signaling();
   readonly #server = new PageServer(this.#signaling);
   readonly addresses = this.#server.pages;
-  /** The front page may stay open across an upgrade. Any other address enters a room right after loading. */
+  /** The home page may stay open across a server upgrade. Any other URL enters a room right after loading. */
   readonly #mayBeOutdated = parseAddress(window.location.search).page === 'front';
   #watching = false;
   #claimed: Claim | null = null;
@@ -133,7 +136,7 @@ export class LiveApp extends RoomSignals implements App {
       if (!payload.message.includes('/fonts-')) this.#isChunkMissing.value = true;
     });
     effect(() => {
-      // Somebody else has come: the room goes on.
+      // Another member has joined, so stop asking whether to continue the reopened room.
       if (this.room.value?.tabs.some((tab) => !tab.self && tab.presence === 'here') === true)
         this.reopened.value = null;
     });
@@ -156,7 +159,8 @@ export class LiveApp extends RoomSignals implements App {
       const claim = await this.#claim(code, name, fresh);
       const seat = seatOf(claim, code);
       const version = await found(claim, code);
-      // At once: a host that closes its tab before the next save would come back to a room without a host.
+      // Save immediately. If the host closed the tab before the next save, the room would be left without a
+      // host.
       await this.#storage.save({ ...nothingKept, node: seat.nodeId, version, byLink: true });
       await this.#sit(seat, { ...nothingKept, version, byLink: true }, true);
     });
@@ -169,7 +173,8 @@ export class LiveApp extends RoomSignals implements App {
       const claim = await this.#claim(room, checkName(name));
       const seat = seatOf(claim, room);
       const kept = await this.#load(seat, hostKey);
-      // Who was removed may have been let in again: others must be there to tell.
+      // A removed tab may have been readmitted. It joins as a newcomer, so that it needs other members to be
+      // present.
       const isMember = kept.version?.document.removed.includes(seat.nodeId) === false;
       await this.#sit(seat, kept, await this.#joinServer(seat, isMember), hostKey);
     });
@@ -220,7 +225,7 @@ export class LiveApp extends RoomSignals implements App {
     await this.#signaling.leave();
   }
 
-  /** Runs one way into a room; what goes wrong is shown, and thrown for scripts. */
+  /** Runs one procedure for entering a room. An error is shown on screen and also rethrown for scripts. */
   async #enter(way: () => Promise<void>): Promise<void> {
     this.problem.value = null;
     this.page.value = 'joining';
@@ -232,14 +237,14 @@ export class LiveApp extends RoomSignals implements App {
       if (this.#mayBeOutdated) await reloadIfOutdated();
       await this.#server.found;
       await way();
-      // It may be over before it has begun: the first tab met tells that the room has ended.
+      // The first peer may already have reported that the room has ended.
       this.page.value = this.problem.value === null ? 'room' : 'error';
     } catch (cause) {
       const error = asQuorateError(cause);
       this.problem.value = { code: error.code, message: error.message };
       this.page.value = 'error';
-      // What has failed on the way in may fail on the way out.
-      await this.#giveUpClaim().catch((left: unknown) => console.warn('Something was left behind:', left));
+      // The clean-up can fail for the same reason as the join.
+      await this.#giveUpClaim().catch((left: unknown) => console.warn('Could not clean up after a failed join:', left));
       throw error;
     } finally {
       clearTimeout(slowTimer);
@@ -278,7 +283,9 @@ export class LiveApp extends RoomSignals implements App {
     return this.#claimed;
   }
 
-  /** The way into the room failed: the name is free again, and a node that never was in the room is not kept. */
+  /**
+   * Releases the claimed identity after a failed join, and deletes it if the node has never been in the room.
+   */
   async #giveUpClaim(): Promise<void> {
     const claim = this.#claimed;
     if (claim === null || this.#room !== null) return;
@@ -288,7 +295,7 @@ export class LiveApp extends RoomSignals implements App {
     if (claim.origin !== 'returning') await forgetIdentity(room, name);
   }
 
-  /** Another tab is this node now: two must not be the same one, so this one says nothing more. */
+  /** Stops this tab because another tab has taken over its node. Two tabs must never act as the same node. */
   #end(message: string): void {
     this.#room?.halt();
     this.#signaling.close();
@@ -297,29 +304,35 @@ export class LiveApp extends RoomSignals implements App {
   }
 
   /**
-   * Loads what this node kept of the room. To one that has ended it comes back to tell so: somebody who was away then may be
-   * going on with it.
+   * Loads this node's stored room state. An ended room is loaded too, so that this tab can inform members
+   * that missed the end.
    */
   async #load({ code, nodeId }: Seat, hostKey: string | null): Promise<KeptRoom> {
     const kept = await this.#storage.load(code, nodeId);
     const { version } = kept;
-    // The link knows better: it is another host's room under the same code.
+    // The stored room has a different host than the link names, so it is another room with the same code.
     if (hostKey !== null && !(version?.document.host.startsWith(hostKey) ?? false)) return nothingKept;
     return kept;
   }
 
-  /** The room goes on without this tab, or not at all. Who ended stays to tell those that come back later. */
+  /**
+   * Handles the end of the room or this tab's removal. After the end, the tab stays connected to inform
+   * members that return later.
+   */
   async #over(why: 'ended' | 'removed', changedAtMs: number): Promise<void> {
-    // The user may reload the page as soon as they read it, and would find the room going on.
+    // Wait for the save first. Otherwise a user who reloads immediately would find the room still running.
     await inTime(this.#storage.settled()).catch((cause: unknown) =>
-      console.warn('The room is not saved yet:', cause),
+      console.warn('The room has not been saved yet:', cause),
     );
     this.problem.value = { code: why, message: '', atMs: why === 'ended' ? changedAtMs : null };
     this.page.value = 'error';
     if (why === 'removed') await this.#leaveRoom();
   }
 
-  /** Asks the server for the seat, and says whether it gave it. Members of old come in without a server too: they meet as soon as it is back. */
+  /**
+   * Joins the room on the signaling server and resolves to whether that succeeded. A returning member can
+   * enter while the server is unavailable, and connects to its peers once the server is back.
+   */
   async #joinServer({ nodeId, code, name, claim, proves }: Seat, known: boolean): Promise<boolean> {
     this.#signaling.proveBy(seatProver(proves));
     try {
@@ -381,7 +394,7 @@ export class LiveApp extends RoomSignals implements App {
       },
       onOver: (why, changedAtMs) => {
         this.#over(why, changedAtMs).catch((cause: unknown) =>
-          console.error('The server was not told of the end:', cause),
+          console.error('Could not leave the room on the server:', cause),
         );
       },
     });
@@ -389,7 +402,7 @@ export class LiveApp extends RoomSignals implements App {
     await this.#opened(room, claim?.origin === 'returning');
     this.quorate.attach(room);
     this.#connect(room);
-    // People came and went while the disk was opened. The newest list has them all.
+    // Members may have joined or left while the disk was being opened.
     const { members } = this.#signaling;
     room.setMembers(members);
     const isAlone = isSeated && members.every((member) => member.nodeId === self);
@@ -401,7 +414,10 @@ export class LiveApp extends RoomSignals implements App {
     history.replaceState(null, '', `${search}${window.location.hash}`);
   }
 
-  /** A node that has been seen in the room must be able to come back, and without a disk it would be a new one. */
+  /**
+   * Waits until the node's disk is open, and aborts a first join if that fails. A node that others have seen
+   * must be able to return with its state.
+   */
   async #opened(room: Room, isReturning: boolean): Promise<void> {
     const { lab } = room;
     if (lab === null) return;
@@ -428,7 +444,7 @@ export class LiveApp extends RoomSignals implements App {
       if (error.code === 'replaced') return this.#end(error.message);
       if (error.code === 'version-mismatch') this.#isIncompatible.value = true;
       if (error.code === 'packet-too-large') this.#isPacketRefused.value = true;
-      console.warn(`The server: ${error.message}`);
+      console.warn(`Signaling server error: ${error.message}`);
     });
     room.setServer(this.#signaling.state);
     const showFailure = (): void => {
@@ -437,12 +453,12 @@ export class LiveApp extends RoomSignals implements App {
     room.onChange(showFailure);
     showFailure();
     this.follow(room);
-    // The server may go at any time, and take the page's files along.
+    // Cache the worker's scripts, because the server may become unavailable at any time.
     if (room.lab !== null) keepWorker();
   }
 }
 
-/** The room that this page's address invites to, and the host that it names. */
+/** Returns the room code and host key from this page's URL, or null if it is not an invitation. */
 function invitation(): App['invitedTo'] {
   const address = parseAddress(window.location.search);
   if (address.page === 'host' || address.room === null) return null;

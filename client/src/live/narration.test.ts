@@ -36,14 +36,14 @@ async function start(protocol: string, tabs: number) {
   return { app, screen, leader, others: app.lesson.tabs.filter(({ id }) => id !== leader) };
 }
 
-/** Collects every headline shown during the given number of turns, without repeats. */
+/** Collects the distinct headlines shown during the given number of turns. */
 async function headlinesDuring(screen: Screen, turns: number): Promise<readonly string[]> {
   const seen: string[] = [];
   await soon('the turns have passed', () => seen.push(headline(screen)) >= turns);
   return [...new Set(seen)];
 }
 
-test('an agreement violation names the commands, marks the colluders and outlasts later commits', async () => {
+test('the headline for an agreement violation names the commands and stays after later commits', async () => {
   const { app, screen, leader, others } = await start('pbft', 4);
   const colluders = [leader, others.at(-1)?.id ?? ''];
   for (const { id, quorate } of app.lesson.tabs)
@@ -62,7 +62,7 @@ test('an agreement violation names the commands, marks the colluders and outlast
   expect([...storyOf(screen).decided.values()].map(({ text }) => text)).toContain('kimbap');
 });
 
-test('a proven Byzantine primary is not identified while agreement holds', async () => {
+test('the narration does not identify an equivocating primary while agreement holds', async () => {
   const { app, screen, leader } = await start('pbft', 4);
   await app.lesson.answer(app.quorate.pace.set(1 / 20));
   screen.act(() => drawLiars(screen, 'liar', leader));
@@ -84,7 +84,7 @@ test('a PBFT commit is explained by its quorum and its fault assumption', async 
 });
 
 test.each(['best-effort', 'reliable'])(
-  '%s broadcast: no headline predicts the outcome before the question',
+  '%s broadcast: no headline reveals the outcome before the poll',
   async (protocol) => {
     const { app, screen } = await start(protocol, 5);
     await app.lesson.answer(app.quorate.pace.set(1 / 20));
@@ -114,11 +114,11 @@ test('a command whose entry was overwritten is reported as committed by a retry'
   expect(headline(screen)).toContain('The client retried');
 });
 
-test('the outcome of the last command is hidden while an earlier moment is shown', async () => {
+test('hides the result of the last command while a past time is displayed', async () => {
   const { screen } = await start('raft', 3);
   screen.say('pizza');
   await soon('it is committed', () => screen.saidShown?.outcome.type === 'said');
-  await soon('there is a moment to go back to', () => screen.momentBefore());
+  await soon('there is an earlier timeline event', () => screen.momentBefore());
   screen.stepBack();
   expect(screen.saidShown).toBeNull();
   screen.goToNow();

@@ -2,12 +2,15 @@ import type { OnTheWay } from '../course/branches.js';
 import { runStrings } from '../strings/index.js';
 import { nextTurn } from './next-turn.js';
 
-/** So long a class works before the page has its turn: to draw takes from the time that somebody waits. */
+/** How long a replay runs before it yields to the page. Rendering more often would slow the replay down. */
 const turnEveryMs = 200;
-/** Whoever waits longer is shown how far it has come. */
+/** The progress bar appears only if a replay takes longer than this. */
 const shownAfterMs = 1_000;
 
-/** Shows in `page` how far a class has come on a long way to a moment, with a button that ends the way there. */
+/**
+ * Returns a replay listener that shows a progress bar in `page` during long replays, with a button to stop
+ * early.
+ */
 export function showingTheWay(page: Element): OnTheWay {
   let way: { readonly begunMs: number; turnMs: number; bar: Bar | null } | null = null;
   return async (share) => {

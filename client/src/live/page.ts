@@ -2,7 +2,10 @@ import { browserScheduler } from '../mesh/index.js';
 import type { PagePort } from '../room/index.js';
 import { verifyLater } from './signatures.js';
 
-/** The page that this code runs in. */
+/**
+ * The `PagePort` for a real browser page: its timers, clock, randomness, visibility and signature
+ * verification.
+ */
 export const browserPage: PagePort = {
   scheduler: browserScheduler,
   wallMs: () => performance.timeOrigin + performance.now(),

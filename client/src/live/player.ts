@@ -1,14 +1,14 @@
 import { recall, remember } from '../choices.js';
 import { nameOf } from '../exercises/index.js';
 
-/** Under this key the browser keeps the name of whoever plays alone here. */
+/** The local storage key for the student's name in challenges. */
 const nameKey = 'quorate.alone.name';
 
 export function playerName(): string {
   return recall(nameKey) ?? '';
 }
 
-/** Answers with the name as answers and addresses have it; empty: of nobody. */
+/** Normalises and stores the student's name, and returns it. An empty name clears the stored value. */
 export function rememberPlayer(typed: string): string {
   const name = nameOf(typed);
   remember(nameKey, name === '' ? null : name);

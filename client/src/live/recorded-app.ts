@@ -3,13 +3,13 @@ import { isTold, type RecordedRun } from '../recordings/index.js';
 import { Quorate, RecordedQuorate } from '../room/index.js';
 import type { App } from '../views/index.js';
 
-/** Why nothing comes of what only a room can do. */
+/** Rejects an operation that needs a live room. */
 async function noRoom(): Promise<void> {
-  throw new Error('This run is over.');
+  throw new Error('This run has finished.');
 }
 const nothing = (): void => undefined;
 
-/** What the screens know of a run that is over: nobody is there, and nothing can be done but to look. Null: of none. */
+/** Creates a read-only `App` that displays a recorded run, or an empty one if `recorded` is null. */
 export function appOf(recorded: RecordedRun | null): App {
   const quorate =
     recorded === null

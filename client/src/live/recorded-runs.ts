@@ -8,16 +8,18 @@ import { appOf } from './recorded-app.js';
 import { playScenario, playSeed } from './simulated-run.js';
 
 const shownFirstMs = 50;
-/** Characters of a file that a page has again after it was reloaded: browsers keep some sixteen megabytes. */
+/**
+ * Maximum length of a file that is stored in `history.state` to survive a reload. Browsers allow about 16 MB.
+ */
 const keptMax = 7_000_000;
 
-/** The runs that this page opens, one after the other: of an address, or of files. */
+/** Loads runs for display from a simulator seed, a scenario or a recording file. */
 export class OpenedRuns implements RecordedRuns {
   readonly screen: Signal<RecordedScreen> = signal(new RecordedScreen(appOf(null)));
   readonly isPlaying = signal(false);
   readonly trouble: Signal<string | null> = signal(null);
 
-  /** Opens what the page's address names: a seed, a scenario, or the file that was opened last. */
+  /** Opens the run that the URL refers to: a seed, a scenario, or the most recently opened file. */
   async enter(params: URLSearchParams): Promise<void> {
     addEventListener('popstate', () => location.reload());
     const source = fileOf(history.state);
@@ -35,7 +37,8 @@ export class OpenedRuns implements RecordedRuns {
       source = await file.text();
       return this.#read(source);
     });
-    // No address can name a file. The browser keeps it beside one, and what this page showed before is one step back.
+    // A URL cannot refer to a local file, so store the contents in a new history entry. Back returns to the
+    // previous view.
     if (isOpen) history.pushState({ file: source.length <= keptMax ? source : null }, '', '?recorded');
     return isOpen;
   }
@@ -62,11 +65,14 @@ export class OpenedRuns implements RecordedRuns {
     return recorded;
   }
 
-  /** What can't be played changes nothing of what is shown. */
+  /**
+   * Loads a run and displays it, and resolves to whether that succeeded. On failure, the current run stays on
+   * screen.
+   */
   async #play(run: () => Promise<RecordedRun>): Promise<boolean> {
     this.trouble.value = null;
     this.isPlaying.value = true;
-    // The page says first what it does: it can't while it plays.
+    // Let the loading indicator render first, because the simulation blocks the page.
     await new Promise((resolve) => setTimeout(resolve, shownFirstMs));
     try {
       this.screen.value = new RecordedScreen(appOf(await run()));
@@ -80,13 +86,13 @@ export class OpenedRuns implements RecordedRuns {
   }
 }
 
-/** The file that was opened at this address; null where there was none. */
+/** Returns the file contents stored in a history entry, or null if there are none. */
 function fileOf(state: unknown): string | null {
   const isKept = typeof state === 'object' && state !== null && 'file' in state;
   return isKept && typeof state.file === 'string' ? state.file : null;
 }
 
-/** What is wrong with an address or a file, and what to do, in the language of the screen. */
+/** Returns a localised message for an error that occurred while loading a run. */
 function whyNot(error: unknown): string {
   const text = runStrings.peek().recordings;
   if (error instanceof UnreadableError) return text.unreadable(error.problem);

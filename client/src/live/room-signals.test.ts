@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { virtualClass } from '../solo/virtual-class.js';
 import { RoomSignals } from './room-signals.js';
 
-test('the screens are told what the room does, and no more often than they can show it', async () => {
+test('reflects the room’s state in signals and throttles status updates', async () => {
   const lesson = virtualClass(3, 1);
   const { room, quorate } = lesson.tab(1);
   const signals = new RoomSignals(quorate);
@@ -35,7 +35,7 @@ test('the screens are told what the room does, and no more often than they can s
   endTrace();
   endStatus();
   expect(told).toBeGreaterThan(20);
-  // Each quarter of a second for the trace, each fifth for the room, and once when it is subscribed to.
+  // One update per 250 ms for the trace, one per 200 ms for the room, and one on subscription.
   expect(drawn).toBeLessThanOrEqual(8 + 10 + 3);
   const before = told;
   lesson.advance(1_000);
@@ -43,11 +43,11 @@ test('the screens are told what the room does, and no more often than they can s
 
   host.room.flash(1);
   lesson.until(() => signals.flashed.value?.node === host.id);
-  // A Stage that is opened later flashes nobody.
+  // The highlight expires, so a cluster view opened later does not show it.
   lesson.until(() => signals.flashed.value === null);
 });
 
-test('the screens of a page that nobody sees rest, and have caught up as soon as somebody looks', async () => {
+test('stops updating while the page is hidden and catches up when it becomes visible', async () => {
   const lesson = virtualClass(3, 1);
   const tab = lesson.tab(1);
   const signals = new RoomSignals(tab.quorate);

@@ -6,15 +6,24 @@ import { Listeners } from '../mesh/index.js';
 import type { Quorate, Room } from '../room/index.js';
 import type { ActiveFault } from '../views/index.js';
 
-/** A new status redraws all that shows some of it, so it comes no more often than a person can read. */
+/**
+ * Minimum interval between status updates. Each one re-renders many components, and users cannot read faster
+ * than this.
+ */
 const statusEveryMs = (): number => 250;
-/** Forty tabs have something to tell of themselves some hundred times a second while they meet. Real ms. */
+/**
+ * Minimum interval between room updates, in real milliseconds. Forty joining tabs produce about a hundred
+ * updates per second.
+ */
 const refreshEveryMs = (): number => 200;
 
-/** Who asks where they are may open the Stage first. */
+/**
+ * How long a node stays highlighted after its user asks to locate it. This leaves time to open the cluster
+ * view.
+ */
 const flashMs = 5_000;
 
-/** A room as signals for the screens, once there is one. The room's own scheduler says how often they change. */
+/** Exposes a room's state as reactive signals for the UI, with updates throttled on the room's scheduler. */
 export class RoomSignals {
   readonly room: Signal<RoomInfo | null> = signal(null);
   readonly status: Signal<Status>;
@@ -22,7 +31,7 @@ export class RoomSignals {
   readonly faults: Signal<readonly ActiveFault[]> = signal([]);
   readonly evidence: Signal<readonly Evidence[]> = signal([]);
   readonly flashed: Signal<{ readonly node: string; readonly serial: number } | null> = signal(null);
-  /** Some tab of the room runs another version of Quorate. */
+  /** Whether any tab in the room runs a different version of Quorate. */
   readonly isMixed = signal(false);
   readonly quorate: Quorate;
   readonly #traced = new Listeners<[events: readonly TraceEvent[]]>();
@@ -57,23 +66,24 @@ export class RoomSignals {
     this.#room?.walls.enlarge(enlarged);
   }
 
-  /** From now on the signals tell of this room, to which `quorate` is attached. */
+  /** Starts updating the signals from `room`. `quorate` must already be attached to the same room. */
   follow(room: Room): void {
     const { scheduler } = room.page;
     const refreshing = new Coalesced(() => this.#refresh(room), refreshEveryMs, scheduler);
     const isNewRun = (): boolean => (room.runInView?.id ?? null) !== this.status.peek().run;
-    // A new run must come with the current tabs. Otherwise a node that Start has just restarted appears to crash in it.
+    // Refresh the tabs together with a new run. Otherwise a node that Start has just restarted appears to
+    // crash in that run.
     const read = (): void => (isNewRun() ? this.#refresh(room) : this.#readStatus(room));
     const reading = new Coalesced(read, statusEveryMs, scheduler);
     const { telemetry, summaries } = room.trace;
-    // A page that nobody sees draws nothing. Whoever looks at it next finds all that has come meanwhile.
+    // Skip updates while the page is hidden. It refreshes when it becomes visible again.
     const ifSeen = (run: () => void) => () => (room.page.isHidden() ? undefined : run());
     room.onChange(ifSeen(() => refreshing.ask()));
     summaries.on(ifSeen(() => reading.ask()));
     room.page.onVisibility(ifSeen(() => refreshing.ask()));
-    // None comes while nobody sees the page.
+    // No trace events arrive while the page is hidden.
     telemetry.on((events) => {
-      // What is told of a run is recorded as its past only once it is the one that is looked at.
+      // Switch to the new run first, because the views record events only for the current run.
       if (isNewRun()) this.#refresh(room);
       else reading.ask();
       this.#traced.emit(events);
@@ -81,7 +91,7 @@ export class RoomSignals {
     room.onFlash((node, serial) => {
       const flashed = { node, serial };
       this.flashed.value = flashed;
-      // Else it would flash once more on each Stage that is opened.
+      // Clear the highlight, or it would repeat whenever a cluster view is opened.
       scheduler.after(flashMs, () => {
         if (this.flashed.value === flashed) this.flashed.value = null;
       });
@@ -97,7 +107,7 @@ export class RoomSignals {
     this.#readStatus(room);
   }
 
-  /** Together: nothing must be drawn of one run under the name of another. */
+  /** Updates the run's signals in one batch, so that the UI never mixes data from two runs. */
   #readStatus(room: Room): void {
     batch(() => {
       this.status.value = this.quorate.status();

@@ -25,9 +25,9 @@ type Kept = {
   readonly tabs: unknown;
   readonly lies: unknown;
   readonly answers: unknown;
-  /** Whether the link named the host whose room this is. */
+  /** Whether the host's identity was pinned by the key in an invitation link. */
   readonly byLink: boolean;
-  /** Ms since 1970, of this machine. */
+  /** When the record was saved, as a Unix time in milliseconds on this machine's clock. */
   readonly savedAtMs: number;
 };
 
@@ -36,7 +36,7 @@ interface Schema extends DBSchema {
 }
 
 export type KeptRoom = Omit<ToKeep, 'version'> & {
-  /** Null where nothing was kept, or nothing that a signature holds for. */
+  /** The stored room document, or null if there is none or its signature is invalid. */
   readonly version: RoomVersion | null;
   readonly byLink: boolean;
   readonly savedAtMs: number | null;
@@ -53,7 +53,10 @@ export const nothingKept: KeptRoom = {
 
 export type RoomToKeep = ToKeep & Pick<KeptRoom, 'byLink'> & { readonly node: NodeId };
 
-/** Where each tab keeps the room document and the tabs it has heard of, so that both outlive the closing of all tabs. */
+/**
+ * Stores each node's room document and tab records in IndexedDB, so that a room survives all of its tabs
+ * being closed.
+ */
 export class RoomStorage {
   readonly #database = new Database<Schema>('quorate-rooms', (database) => {
     database.createObjectStore('rooms', { keyPath: ['room', 'node'] });
@@ -62,8 +65,8 @@ export class RoomStorage {
   #waiting: RoomToKeep | null = null;
 
   /**
-   * Loads what this node kept of a room. A part that can't be read, or was not signed by whom it names, is as good as lost: it comes
-   * again from the others.
+   * Loads a node's stored room state. Parts that are unreadable or have an invalid signature are discarded,
+   * and peers send them again.
    */
   async load(room: string, node: NodeId): Promise<KeptRoom> {
     const kept = await this.#database.use((database) => database.get('rooms', [room, node]));
@@ -75,7 +78,8 @@ export class RoomStorage {
     return {
       version: version !== null && (await isSigned(version)) ? version : null,
       tabs: tabs.success ? tabs.output : [],
-      // A node whose lies can't be read is honest, and the host can tell it anew.
+      // If the Byzantine settings are unreadable, the node starts as a correct node and the host can set them
+      // again.
       lies: lies.success ? lies.output : noLies,
       answers: answers.success ? answers.output : noAnswers,
       byLink: kept.byLink,
@@ -84,8 +88,8 @@ export class RoomStorage {
   }
 
   /**
-   * Keeps the newest of what it is given: while one save is under way, only the last of those that follow is kept waiting.
-   * A version older than what is kept already is not written: another tab may have become this node.
+   * Saves the room state. Calls made during a write are coalesced, so that only the latest one is written
+   * next. A document older than the stored one is ignored, because another tab may have taken over this node.
    */
   save(room: RoomToKeep): Promise<void> {
     this.#waiting = room;
@@ -95,7 +99,7 @@ export class RoomStorage {
     return this.#saving;
   }
 
-  /** Waits until nothing is being saved, whatever came of it: whoever saves hears that. */
+  /** Resolves when no save is in progress, even if the save failed. Errors go to the callers of `save`. */
   async settled(): Promise<void> {
     await Promise.allSettled([this.#saving]);
   }

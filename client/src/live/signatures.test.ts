@@ -12,8 +12,8 @@ async function identity() {
   return linkIdentity(room, signerOf({ nodeId: nodeIdOf(publicKey), publicKey, sign }));
 }
 
-describe('an identity on links', () => {
-  it('signs with its key, and checks what another has signed', async () => {
+describe('createLinkIdentity', () => {
+  it('verifies a peer’s signature, and rejects a wrong key or altered data', async () => {
     const [a, b] = [await identity(), await identity()];
     const signature = await new Promise<Uint8Array>((resolve, reject) =>
       a.sign(bytes, (signed) => (signed === null ? reject(new Error('not signed')) : resolve(signed))),
@@ -27,7 +27,7 @@ describe('an identity on links', () => {
     expect(a.room).toBe(room);
   });
 
-  it('never answers within the call', async () => {
+  it('calls the signing callback asynchronously', async () => {
     const a = await identity();
     let isWithin = true;
     const answered = new Promise<boolean>((resolve) => a.sign(bytes, () => resolve(isWithin)));

@@ -4,35 +4,44 @@ import type { IdentityPort } from '../mesh/index.js';
 import { type FreshIdentity, nodeIdOf, verify } from '../node/index.js';
 import type { Signer, Verify } from '../room/index.js';
 
-/** Checks by the browser's own means, as the room takes it. */
+/**
+ * Adapts the browser's signature verification to the room's callback interface. An error counts as an invalid
+ * signature.
+ */
 export const verifyLater: Verify = (publicKey, bytes, signature, done) => {
   verify(publicKey, bytes, signature).then(done, (cause: unknown) => {
-    console.error('A signature could not be checked:', cause);
+    console.error('Signature verification failed:', cause);
     done(false);
   });
 };
 
-/** Signs with a tab's own key, as the room takes it. */
+/**
+ * Adapts a tab's identity to the room's callback-based `Signer` interface. The callback receives null if
+ * signing fails.
+ */
 export function signerOf({ nodeId, publicKey, sign }: Omit<FreshIdentity, 'keys'>): Signer {
   return {
     node: nodeId,
     publicKey,
     sign: (bytes, done) => {
       sign(bytes).then(done, (cause: unknown) => {
-        console.error('Nothing could be signed:', cause);
+        console.error('Signing failed:', cause);
         done(null);
       });
     },
   };
 }
 
-/** The same as its links in one room take it. */
+/** Adapts a signer to the `IdentityPort` that the mesh uses to authenticate links in one room. */
 export function linkIdentity(room: string, { publicKey, sign }: Signer): IdentityPort {
   const randomBytes = (length: number) => crypto.getRandomValues(new Uint8Array(length));
   return { room, publicKey, nodeIdOf, randomBytes, sign, verify: verifyLater };
 }
 
-/** How this tab proves to the server, on each connection anew, that it is its node. */
+/**
+ * Returns a function that signs a connection id, to prove to the signaling server that this tab owns its node
+ * id.
+ */
 export function seatProver({ publicKey, sign }: FreshIdentity): (connection: string) => Promise<SeatProof> {
   return async (connection) => ({
     publicKey: bytesToHex(publicKey),

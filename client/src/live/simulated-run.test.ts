@@ -22,24 +22,24 @@ function told(recorded: RecordedRun) {
   return { quorate, finished: finishedRunOf(recorded) };
 }
 
-describe('a seed that the simulator was told', () => {
+describe('simulateSeed', () => {
   const report = runSeed(seedOptions(task, 4));
 
-  it('comes to the same here', () => {
+  it('reproduces the command-line simulator’s run for the same seed', () => {
     const { isOther, recorded } = playSeed(new URLSearchParams(seedQuery(task, report)));
     expect(isOther).toBe(false);
     expect(recorded.heard.length).toBeGreaterThan(1_000);
     expect(told(recorded).finished.view.nodes.size).toBe(3);
   });
 
-  it('is noticed to be another run where the code is another', () => {
+  it('reports when the run’s hash differs from the one in the URL', () => {
     const query = seedQuery(task, { ...report, hash: '0123456789abcdef' });
     expect(playSeed(new URLSearchParams(query)).isOther).toBe(true);
   });
 });
 
-describe('a scenario', () => {
-  it('shows who has crashed, though they could not tell it, and who is back', async () => {
+describe('simulateScenario', () => {
+  it('records crashes and restarts as timeline events', async () => {
     const recorded = await playScenario(`cluster 3 raft
 run until leader
 crash leader
@@ -61,23 +61,23 @@ run 1s`);
     expect([up(1_500), up(3_000)]).toEqual([2, 3]);
   });
 
-  it('says what was expected and did not come', async () => {
+  it('records a failed expectation with its text and reason', async () => {
     const recorded = await playScenario('cluster 3 raft\nrun until leader\nexpect /lunch = "pizza" at all');
     expect(recorded.broken?.rule).toBeNull();
     expect(recorded.broken?.sentence).toBe('expect /lunch = "pizza" at all');
     expect(recorded.broken?.why).toContain('but');
   });
 
-  it('of a cluster that there can’t be is refused with the reason', async () => {
+  it('rejects a scenario with an unknown protocol', async () => {
     await expect(playScenario('cluster 3 viewstamped\nrun 1s')).rejects.toThrow('no protocol viewstamped');
   });
 
-  it('that nobody can read is refused with its line', async () => {
+  it('reports the line number of a syntax error', async () => {
     await expect(playScenario('cluster 3 raft\nexplode')).rejects.toThrow('line 2');
   });
 });
 
-it('tells the rules that its reports break', async () => {
+it('exposes a recorded scenario’s status and invariant results through the API', async () => {
   const { quorate } = told(await playScenario('cluster 3 raft\nrun until leader'));
   expect(quorate.safety()?.rules.every(({ verdict }) => verdict !== 'broken')).toBe(true);
   expect(quorate.status()).toMatchObject({ protocol: 'raft', voters: ['n1', 'n2', 'n3'], reign: 1 });

@@ -20,22 +20,25 @@ import {
 import type { TraceEvent } from '@quorate/shared/trace';
 import { type Broken, isTold, type Presence, type RecordedRun } from '../recordings/index.js';
 
-/** A run that was played here. `isOther`: the address tells of one that ended otherwise, so the code is another. */
+/**
+ * The result of simulating a seed in the browser. `hashDiffers` means that the run does not match the hash in
+ * the URL, which indicates a different version of the code.
+ */
 export type Played = { readonly recorded: RecordedRun; readonly isOther: boolean };
 
 type World = Parameters<NonNullable<SeedOptions['onTrace']>>[1];
 
-/** Hears what all nodes tell, and who is down. */
+/** Collects the nodes' trace events and adds presence events for crashes and restarts. */
 class Hearing {
   readonly #heard: (TraceEvent | Presence)[] = [];
   #down: readonly NodeId[] = [];
 
-  /** `down`: who is down now. */
+  /** Records a batch of events. `down` lists the nodes that are currently down. */
   take(events: readonly TraceEvent[], down: readonly NodeId[], nowMs: number): void {
     const tell = (type: Presence['type'], nodes: readonly NodeId[], wallMs: number): void => {
       for (const node of nodes) this.#heard.push({ type, node, wallMs });
     };
-    // Who has gone had told all this before, and who is back comes before what it tells.
+    // A crash is timestamped after the node's events in this batch, and a restart before them.
     const gone = down.filter((node) => !this.#down.includes(node));
     const back = this.#down.filter((node) => !down.includes(node));
     tell('gone', gone, nowMs);
@@ -44,18 +47,21 @@ class Hearing {
     for (const event of events) this.#heard.push(event);
   }
 
-  /** The run that is told of. */
+  /** The id of the recorded run. */
   get run(): RunId {
     return this.#heard.find(isTold)?.run ?? '';
   }
 
-  /** In the order of time: nodes tell a little late. */
+  /** Returns the events sorted by time, since nodes report them with a small delay. */
   heard(): RecordedRun['heard'] {
     return this.#heard.toSorted((a, b) => a.wallMs - b.wallMs);
   }
 }
 
-/** Plays the seed that an address names, as the simulator does. Throws `RangeError` where it names none. */
+/**
+ * Runs the simulator with the seed and options in a URL's parameters, and returns the recording. Throws a
+ * `RangeError` if the parameters are invalid.
+ */
 export function playSeed(params: URLSearchParams): Played {
   const { task, seed, hash } = readSeedQuery((name) => params.get(name));
   const options = seedOptions(task, seed);
@@ -69,7 +75,7 @@ export function playSeed(params: URLSearchParams): Played {
   const report = runSeed({ ...options, onTrace });
   const [world] = worlds;
   if (world === undefined)
-    throw new RangeError(`of ${task.protocol} nobody tells anything: there is nothing to see`);
+    throw new RangeError(`${task.protocol} produced no trace events, so there is nothing to show`);
   const { voters, protocolOptions } = world.begun;
   const { rules } = options.protocol.rules.createChecker(voters, protocolOptions);
   const { fall, rule } = report;
@@ -92,7 +98,7 @@ export function playSeed(params: URLSearchParams): Played {
   };
 }
 
-/** Plays a scenario's file. Throws `ScenarioError` where it can't be read. */
+/** Runs a scenario script and returns the recording. Throws a `ScenarioError` if the script is invalid. */
 export async function playScenario(source: string): Promise<RecordedRun> {
   const script = parseScript(source);
   const hearing = new Hearing();
@@ -125,7 +131,7 @@ export async function playScenario(source: string): Promise<RecordedRun> {
   };
 }
 
-/** The stage of a scenario, which passes on what it is told. */
+/** A scenario driver that passes all trace events to a recorder. */
 class HeardStage extends VirtualStage {
   readonly #hearing: Hearing;
   nodes: readonly NodeId[] = [];
@@ -158,7 +164,7 @@ function whyOf({ node, why }: Violation): string {
   return why.startsWith(node) ? why : `${node}: ${why}`;
 }
 
-/** In a simulation nodes are called as its transcripts call them. */
+/** Uses each node's id as its display name, as simulator transcripts do. */
 function namesOf(nodes: readonly NodeId[]): RecordedRun['names'] {
   return Object.fromEntries(nodes.map((node) => [node, node]));
 }

@@ -9,7 +9,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('a name that somebody in the class has is this tab’s alone once it has joined under it', async () => {
+test('gives the joining tab its chosen name and removes that name from the example tabs', async () => {
   const app = new SoloApp(4);
   const [kept] = await app.kept();
   await app.join(classCode, kept?.name ?? '');
@@ -22,7 +22,7 @@ test('a name that somebody in the class has is this tab’s alone once it has jo
   ]);
 });
 
-test('the screens hear events at the time of their own page, and that the room is over', async () => {
+test('shifts trace timestamps to the page’s clock, and shows an error page when the room ends', async () => {
   const app = new SoloApp(3);
   const late: number[] = [];
   app.onTrace((events) => {

@@ -27,14 +27,20 @@ const names = [
 const hostSeat = 0;
 const seed = 1;
 
-/** A class of so many tabs, one of which has this name; `seat` null: none of them. `isFast`: as for `virtualClass`. */
+/**
+ * Creates a simulated room in which the tab at `tabIndex` has the given name. If `tabIndex` is null, all tabs
+ * get example names.
+ */
 export function classWith(name: string, seat: number | null, tabs: number, isFast = false): VirtualClass {
   const called = names.filter((other) => other !== name);
   if (seat !== null) called.splice(seat, 0, name);
   return virtualClass(tabs, seed, { names: called, isFast });
 }
 
-/** The screens over a whole class in this one page: production rooms and nodes in virtual time, which passes as real time does. */
+/**
+ * An application that runs a whole simulated room in this page and displays one of its tabs. It uses the
+ * production room and node code, with virtual time that follows real time.
+ */
 export class SoloApp extends RoomSignals implements App {
   readonly page: Signal<'front' | 'joining' | 'room' | 'error'> = signal('front');
   readonly problem: Signal<Problem | null> = signal(null);
@@ -50,7 +56,10 @@ export class SoloApp extends RoomSignals implements App {
   #tab: VirtualTab | null = null;
   #untold: ((behindMs: number) => void)[] | null = null;
 
-  /** `tabs`: how many the class has, with this one. `studentSeat`: which of them this is once it has joined as a student's. */
+  /**
+   * `tabs` is the size of the room, including this tab. `studentIndex` is this tab's position if it joins as
+   * a student.
+   */
   constructor(tabs: number, studentSeat = 2, quorate = new Quorate()) {
     super(quorate);
     this.#tabs = tabs;
@@ -61,13 +70,16 @@ export class SoloApp extends RoomSignals implements App {
     return this.#tab?.isWatching ?? false;
   }
 
-  /** The class, once this tab is in it. */
+  /** The simulated room. Throws if this tab has not entered it yet. */
   get lesson(): VirtualClass {
-    if (this.#lesson === null) throw new QuorateError('not-in-room', 'This tab is in no room.');
+    if (this.#lesson === null) throw new QuorateError('not-in-room', 'This tab is not in a room.');
     return this.#lesson;
   }
 
-  /** Other tabs' clocks stand where the class is, which a slow machine leaves behind real time. */
+  /**
+   * Subscribes to trace events, with timestamps shifted to the page's clock, because the simulation lags
+   * behind on a slow machine.
+   */
   override onTrace(listener: (events: readonly TraceEvent[]) => void): () => void {
     const tell = (events: readonly TraceEvent[], behindMs: number): void =>
       listener(events.map((event) => ({ ...event, wallMs: event.wallMs + behindMs })));
@@ -77,7 +89,10 @@ export class SoloApp extends RoomSignals implements App {
     });
   }
 
-  /** Tells what happens in a hurry only at its end: else the time between its events would be that which this machine took. */
+  /**
+   * Runs a fast-forward and emits its trace events only at the end, with one time offset. Otherwise their
+   * spacing would depend on this machine's speed.
+   */
   protected async inAHurry(hurry: () => Promise<unknown>): Promise<void> {
     const untold: ((behindMs: number) => void)[] = [];
     this.#untold = untold;
@@ -108,7 +123,10 @@ export class SoloApp extends RoomSignals implements App {
     this.#enter(null);
   }
 
-  /** As somebody who joins only after this has happened: this tab closes, and comes again as one that knows nothing. */
+  /**
+   * Simulates a late joiner: closes this tab, runs `play`, and reopens the tab as a new node with empty
+   * storage.
+   */
   async comeAfter(play: (lesson: VirtualClass) => Promise<void>): Promise<void> {
     const { lesson } = this;
     const tab = this.#tab;
@@ -123,7 +141,7 @@ export class SoloApp extends RoomSignals implements App {
   }
 
   continueRoom(): void {
-    // Nobody is asked: the class is always there.
+    // A simulated room is never reopened, so there is nothing to confirm.
   }
 
   async openNew(): Promise<void> {
@@ -137,26 +155,26 @@ export class SoloApp extends RoomSignals implements App {
   #find(typed: string): void {
     const code = checkCode(typed);
     if (code === classCode) return;
-    const error = new QuorateError('unknown-room', `No member of ${code} answers.`);
+    const error = new QuorateError('unknown-room', `There is no room with the code ${code}.`);
     this.problem.value = { code: error.code, message: error.message };
     this.page.value = 'error';
     throw error;
   }
 
-  /** `seat`: which of the class's tabs this is; null: a page that watches. */
+  /** Creates the simulated room and enters it as the tab at `tabIndex`, or as a watcher if that is null. */
   #enter(seat: number | null, name = ''): void {
     const lesson = classWith(name, seat, this.#tabs);
     this.sit(lesson, seat === null ? lesson.watch() : lesson.tab(seat));
     this.#passTime(lesson);
   }
 
-  /** From now on this page is one of the class's tabs. */
+  /** Attaches this page's API to a simulated tab and displays that tab. */
   protected sit(lesson: VirtualClass, tab: VirtualTab): void {
     this.quorate.attach(tab.room);
     this.see(lesson, tab);
   }
 
-  /** The screens tell of this tab from now on. */
+  /** Makes the UI display a simulated tab. */
   protected see(lesson: VirtualClass, tab: VirtualTab): void {
     this.#lesson = lesson;
     this.#tab = tab;
@@ -171,7 +189,7 @@ export class SoloApp extends RoomSignals implements App {
     });
   }
 
-  /** Whether the room is over for this tab. The screens say so then. */
+  /** Returns whether the room has ended or removed this tab, and if so switches to the error page. */
   protected hasEnded(): boolean {
     const over = this.#tab?.over ?? null;
     if (over === null) return false;

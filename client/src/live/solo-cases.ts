@@ -3,15 +3,18 @@ import type { VirtualClass } from '../solo/virtual-class.js';
 import type { VirtualTab } from '../solo/virtual-tab.js';
 import { cutsBetween, partition } from '../story/index.js';
 
-/* What every screen must show well, each brought about in a class of nine, five of whom vote where nothing else is said. */
+/*
+ * Named cluster states for developing and testing the UI. Each runs in a simulated room of nine tabs, with
+ * five voters by default.
+ */
 
-/** The screens are looked at, not timed: nothing moves from here on. */
+/** A speed slow enough to hold a transient state for inspection. */
 const slow = 1 / 20;
 const voting = 5;
 
 export const cases: { readonly [name: string]: (lesson: VirtualClass) => Promise<void> } = {
   nothing: async () => {
-    // The lobby, and a wall that invites.
+    // The lobby, with the invitation in the projector view.
   },
   leads: async (lesson) => {
     await begin(lesson, 'raft');
@@ -87,11 +90,11 @@ export const cases: { readonly [name: string]: (lesson: VirtualClass) => Promise
   },
   pbft: async (lesson) => {
     const leader = await begin(lesson, 'pbft', 4);
-    // Who has not said anything has no session yet.
+    // The first command opens the client's session.
     await say(lesson, 3, 'kimbap');
     await lesson.answer(lesson.host.quorate.pace.set(slow));
     const [one, two] = others(lesson, leader).map(({ id }) => id);
-    if (one === undefined || two === undefined) throw new RangeError('four vote');
+    if (one === undefined || two === undefined) throw new RangeError('expected four voters');
     const rest = lesson.tabs.map(({ id }) => id).filter((id) => id !== one && id !== two);
     await lesson.answer(lesson.host.quorate.faults.set(cutsBetween([one, two], rest)));
     begun(lesson.tab(3).quorate.broadcast('tea'));
@@ -110,13 +113,16 @@ export const cases: { readonly [name: string]: (lesson: VirtualClass) => Promise
     await lesson.answer(lesson.tab(1).quorate.propose('red'));
     lesson.advance(1_000);
   },
-  /** Two who had promised are gone: whoever asks now hears of what a third one has accepted. */
+  /**
+   * The proposer and one acceptor that promised have crashed, so the next proposer learns of the value that
+   * another acceptor accepted.
+   */
   'paxos-half-way': async (lesson) => {
     await begin(lesson, 'paxos');
     const { quorate } = lesson.host;
     const [, proposer, acceptor, promising, ...rest] = lesson.tabs;
     if (proposer === undefined || acceptor === undefined || promising === undefined)
-      throw new RangeError('five vote');
+      throw new RangeError('expected five voters');
     const apart = [lesson.host, ...rest].map(({ id }) => id);
     await lesson.answer(quorate.pace.set(slow));
     await lesson.answer(quorate.faults.set(apart.map((to) => ({ kind: 'cut', from: proposer.id, to }))));
@@ -133,7 +139,7 @@ export const cases: { readonly [name: string]: (lesson: VirtualClass) => Promise
     await begin(lesson, 'best-effort');
     const { quorate } = lesson.host;
     const [, sender, , ...rest] = lesson.tabs;
-    if (sender === undefined) throw new RangeError('five vote');
+    if (sender === undefined) throw new RangeError('expected five voters');
     await lesson.answer(quorate.faults.set(rest.map(({ id }) => ({ kind: 'cut', from: sender.id, to: id }))));
     await say(lesson, 1, 'hello');
     await lesson.answer(quorate.crash(sender.id));
@@ -145,7 +151,7 @@ export const cases: { readonly [name: string]: (lesson: VirtualClass) => Promise
     await say(lesson, 1, 'hello');
     await say(lesson, 2, 'good morning');
   },
-  /** Its clock is slow, and the others have changed what it is about to read. */
+  /** A partitioned leader with a slow clock is about to read a value that the other nodes have changed. */
   'slow-clock': async (lesson) => {
     const { quorate } = lesson.host;
     const stale = await begin(lesson, 'multi-paxos');
@@ -202,7 +208,7 @@ export const cases: { readonly [name: string]: (lesson: VirtualClass) => Promise
   },
 };
 
-/** Starts a protocol. Answers with whoever leads, or the first tab where nobody does. */
+/** Starts a protocol and returns the leader, or the host's tab if there is no leader. */
 async function begin(lesson: VirtualClass, protocol: string, of = voting): Promise<VirtualTab> {
   const voters = lesson.tabs.slice(0, of);
   await lesson.answer(lesson.host.quorate.start({ protocol, voters: voters.map(({ id }) => id) }));
@@ -215,12 +221,15 @@ async function say(lesson: VirtualClass, tab: number, word: string): Promise<voi
   lesson.advance(300);
 }
 
-/** Cuts the leader off with one other until two lead, and each has a word that the other lacks. Answers with whoever led before. */
+/**
+ * Partitions the leader and one follower from the majority until there are two leaders, and submits a
+ * different command at each. Returns the old leader.
+ */
 async function leaveInMinority(lesson: VirtualClass): Promise<VirtualTab> {
   const { host } = lesson;
   await begin(lesson, 'raft');
   const voters = lesson.tabs.slice(0, voting);
-  // Who has not said anything has no session yet, which a minority can't give.
+  // Open every client's session now, because the minority could not commit one.
   for (const { quorate } of voters) await lesson.answer(quorate.broadcast('kimbap'));
   const clients = lesson.tabs.slice(voting).map(({ id }) => id);
   const leads = ({ quorate }: VirtualTab): boolean => quorate.status().role === 'leader';
@@ -236,7 +245,7 @@ async function leaveInMinority(lesson: VirtualClass): Promise<VirtualTab> {
     await lesson.answer(host.quorate.faults.set(cuts));
     lesson.until(() => rest.some(leads));
     const next = rest.find(leads);
-    // The old one gives up soon: a class slows that down.
+    // The old leader may already have stepped down, in which case the loop retries.
     if (next !== undefined && leads(stale)) {
       begun(stale.quorate.broadcast('pizza'));
       begun(next.quorate.broadcast('bulgogi'));
@@ -246,7 +255,7 @@ async function leaveInMinority(lesson: VirtualClass): Promise<VirtualTab> {
   }
 }
 
-/** A word that waits. */
+/** Starts a call without waiting for it, and logs a failure. */
 function begun(call: Promise<unknown>): void {
   call.catch((error: unknown) => console.warn(error));
 }

@@ -16,35 +16,44 @@ import { SoloApp } from './solo-app.js';
 import { cases } from './solo-cases.js';
 import { soon, virtualBrowser } from './testing/virtual-browser.js';
 
-/* Stories that a host begins by one button: each is told by what its button calls, on the host's own screen, over a whole class in virtual time. */
+/*
+ * Tests the scenarios that a host starts with one button. Each test calls the button's handler on the host's
+ * screen, in a simulated room.
+ */
 
 beforeEach(() => virtualBrowser());
 
 const storyOf = (screen: Screen) => screen.store.now.value.story;
 
-/** The host's screen at the pace of a lesson, once all take part, and somebody leads where anybody does. */
+/**
+ * Starts a protocol at classroom speed, and returns the host's screen once all nodes are running and any
+ * leader is elected.
+ */
 async function hostOf(protocol: string, tabs: number): Promise<Screen> {
   const app = new SoloApp(tabs);
   await app.host('Ada');
   const screen = new Screen(app, signal(reducers));
   await app.lesson.answer(app.quorate.start({ protocol }));
   await app.lesson.answer(app.quorate.pace.set(1 / 20));
-  await soon('all take part', () => storyOf(screen).members.size === tabs);
-  if (screen.kind === 'log') await soon('somebody leads', () => leadersOf(storyOf(screen)).length === 1);
+  await soon('all nodes are running', () => storyOf(screen).members.size === tabs);
+  if (screen.kind === 'log') await soon('a leader is elected', () => leadersOf(storyOf(screen)).length === 1);
   return screen;
 }
 
-/** The lab stands still by itself for this question: the class is asked, and all goes on until it is answered. */
+/**
+ * Waits until the scenario pauses for a poll on this topic, opens the poll, resumes the run, and returns the
+ * correct choice.
+ */
 async function asked(screen: Screen, topic: Topic): Promise<string | undefined> {
   const { quorate } = screen.app;
-  const question = await soon(`it stands still for ${topic}`, () => {
+  const question = await soon(`the run pauses for ${topic}`, () => {
     const isStill = screen.story.value !== null && quorate.status().paused;
     return isStill && questionsFor(sceneOf(screen)).find((each) => each.topic === topic);
   });
   screen.act(() => quorate.questions.ask(question));
-  const open = await soon('everybody is asked', () => screen.question.value);
+  const open = await soon('the poll is open', () => screen.question.value);
   screen.act(() => goOn(screen, open));
-  await soon('it goes on', () => !quorate.status().paused);
+  await soon('the run resumes', () => !quorate.status().paused);
   const sinceMs = performance.now();
   const right = await soon(`${topic} is answered`, () => {
     const answer = answerTo(question, { ...sceneOf(screen), watchedMs: performance.now() - sinceMs });
@@ -53,10 +62,13 @@ async function asked(screen: Screen, topic: Topic): Promise<string | undefined> 
   return right.answer === 'none' ? right.answer : question.choices[right.answer];
 }
 
-/** More is no story that a class can keep in mind. */
+/** Maximum number of timeline events in a scenario, so that a class can follow it. */
 const momentsMax = 7;
 
-/** The story comes to these moments, in this order, and to no others before. */
+/**
+ * Waits for as many timeline events as `kinds` lists, and asserts that the timeline has exactly these kinds
+ * in order.
+ */
 async function tells(screen: Screen, ...kinds: readonly Moment['kind'][]): Promise<void> {
   expect(kinds.length).toBeLessThanOrEqual(momentsMax);
   await soon(kinds.join(), () => storyOf(screen).moments.length >= kinds.length);
@@ -74,14 +86,14 @@ function draw(screen: Screen, story: LiarStory, leader: string): void {
   });
 }
 
-test('the vote is split: a leader crashes, and another leads once one of two has won', async () => {
+test('the split-vote scenario shows the leader’s crash and then one new leader', async () => {
   const screen = await hostOf('raft', 5);
   screen.act(() => splitVote(screen));
   await asked(screen, 'who-wins');
   await tells(screen, 'leads', 'crashed', 'leads');
 });
 
-test('another story begins: the last answer stands above it no longer', async () => {
+test('starting another scenario dismisses the previous poll result', async () => {
   const screen = await hostOf('raft', 3);
   const { quorate } = screen.app;
   const [leader = ''] = leadersOf(storyOf(screen));
@@ -89,30 +101,30 @@ test('another story begins: the last answer stands above it no longer', async ()
   screen.act(() => quorate.crash(leader));
   await asked(screen, 'who-leads');
   screen.act(() => quorate.questions.tell(0));
-  await soon('everybody is told', () => screen.question.value?.phase === 'told');
+  await soon('the result is revealed', () => screen.question.value?.phase === 'told');
   tellStory(screen, 'minority');
-  await soon('the question is gone', () => screen.question.value === null);
+  await soon('the poll is dismissed', () => screen.question.value === null);
 });
 
-test('the leader’s phone is locked: another leads, and the locked one is silent, then gone, then back', async () => {
+test('the headline reports a frozen leader as silent, then as gone, and the timeline shows its return', async () => {
   const screen = await hostOf('raft', 5);
   const { app } = screen;
-  if (!(app instanceof SoloApp)) throw new Error('the class is there');
+  if (!(app instanceof SoloApp)) throw new Error('expected a simulated app');
   const phone = app.lesson.tab(1);
   if (leadersOf(storyOf(screen))[0] !== phone.id)
     await app.lesson.answer(app.quorate.transferLeadership(phone.id));
-  // A frozen one tells nobody that it leads.
-  await soon('it leads', () => leadersOf(storyOf(screen)).join() === phone.id);
+  // A frozen node would not report that it has become the leader.
+  await soon('the phone is the leader', () => leadersOf(storyOf(screen)).join() === phone.id);
   phone.freeze();
-  await soon('another leads', () => leadersOf(storyOf(screen)).length === 2);
-  await soon('the headline says so', () => sayNow(screen)?.why.startsWith('Nothing is heard of '));
+  await soon('another node is elected', () => leadersOf(storyOf(screen)).length === 2);
+  await soon('the headline reports the silence', () => sayNow(screen)?.why.startsWith('Nothing is heard of '));
   phone.kill();
-  await soon('it is missed', () => sayNow(screen)?.text.endsWith(' is gone.'));
+  await soon('the phone is reported as gone', () => sayNow(screen)?.text.endsWith(' is gone.'));
   phone.open();
-  await soon('it is back', () => storyOf(screen).moments.at(-1)?.kind === 'back');
+  await soon('the phone is back', () => storyOf(screen).moments.at(-1)?.kind === 'back');
 });
 
-test('a leader’s clock is slow: it reads what the others have changed since', async () => {
+test('the slow-clock scenario makes the old leader serve a stale read', async () => {
   const screen = await hostOf('multi-paxos', 3);
   const [leader = ''] = leadersOf(storyOf(screen));
   screen.act(() => slowClock(screen, leader, othersOf(screen, leader)));
@@ -120,7 +132,7 @@ test('a leader’s clock is slow: it reads what the others have changed since', 
   await tells(screen, 'leads', 'decided', 'cut', 'leads', 'decided');
 });
 
-test('a liar is drawn: it has told two stories, and is found out', async () => {
+test('the Byzantine scenario shows the primary’s equivocation, and the poll identifies it', async () => {
   const screen = await hostOf('pbft', 4);
   const [leader = ''] = leadersOf(storyOf(screen));
   draw(screen, 'liar', leader);
@@ -131,7 +143,7 @@ test('a liar is drawn: it has told two stories, and is found out', async () => {
 test.each([
   ['silent', 'is-next-decided', 'yes', ['decided']],
   ['conspiracy', 'same-for-all', 'no', ['two-stories', 'decided']],
-] as const)('%s: nothing is to be seen of it until words are said', async (story, topic, answer, moments) => {
+] as const)('the %s scenario produces the expected poll answer and timeline once commands are submitted', async (story, topic, answer, moments) => {
   const screen = await hostOf('pbft', 4);
   const [leader = ''] = leadersOf(storyOf(screen));
   draw(screen, story, leader);
@@ -140,7 +152,7 @@ test.each([
 });
 
 test.each(['silent', 'conspiracy'] as const)(
-  '%s: the scenario is acknowledged until its faults are cleared',
+  'shows a note for the secret %s scenario until its faults are cleared',
   async (story) => {
     const screen = await hostOf('pbft', 4);
     const [leader = ''] = leadersOf(storyOf(screen));
@@ -152,7 +164,7 @@ test.each(['silent', 'conspiracy'] as const)(
   },
 );
 
-test('best effort: a sender crashes half way, and is back without what it had said', async () => {
+test('best-effort broadcast never completes a broadcast whose sender crashed part-way, even after a restart', async () => {
   const screen = await hostOf('best-effort', 5);
   tellStory(screen, 'half-way');
   screen.act(() => halfWay(screen.app.quorate, othersOf(screen, screen.self?.id), 'hello'));
@@ -160,20 +172,20 @@ test('best effort: a sender crashes half way, and is back without what it had sa
   await tells(screen, 'cut', 'said', 'crashed', 'back');
 });
 
-test('reliable: a sender crashes half way, and all have what it said', async () => {
+test('reliable broadcast delivers to all nodes even if the sender crashes part-way', async () => {
   const screen = await hostOf('reliable', 5);
   tellStory(screen, 'half-way');
   screen.act(() => halfWay(screen.app.quorate, othersOf(screen, screen.self?.id), 'hello'));
   await tells(screen, 'cut', 'said', 'crashed', 'all-have');
 });
 
-test('Paxos: a proposer crashes half way, with one who has accepted its value', async () => {
+test('Paxos chooses a crashed proposer’s value after a single acceptor has accepted it', async () => {
   const screen = await hostOf('paxos', 5);
   tellStory(screen, 'value');
   screen.act(() => proposeHalfWay(screen.app.quorate, othersOf(screen, screen.self?.id), 'red'));
   await tells(screen, 'cut', 'asks', 'proposes', 'crashed');
   const { lesson, quorate } = screen.app as SoloApp;
-  await soon('the lab stands still', () => quorate.status().paused);
+  await soon('the run is paused', () => quorate.status().paused);
   lesson
     .tab(4)
     .quorate.propose('blue')
@@ -183,12 +195,12 @@ test('Paxos: a proposer crashes half way, with one who has accepted its value', 
   await tells(screen, 'cut', 'asks', 'proposes', 'crashed', 'asks', 'proposes', 'chosen');
 });
 
-/** A phone without a vote that joins once this has happened. */
+/** Returns the screen of a non-voting phone that joins after the named fixture has run. */
 async function phoneAfter(name: string): Promise<Screen> {
   vi.stubGlobal('innerWidth', 390);
   const app = new SoloApp(6, 5);
   await app.join(classCode, 'Jun');
-  await app.comeAfter(cases[name] ?? expect.fail(`there is no case ${name}`));
+  await app.comeAfter(cases[name] ?? expect.fail(`there is no fixture named ${name}`));
   return new Screen(app, signal(reducers));
 }
 
@@ -197,10 +209,10 @@ test.each([
   ['met-again', ['leads', 'decided']],
   ['two-lead', ['cut', 'leads', 'decided']],
 ])(
-  '%s: a phone that joins then reads the story so far, though it follows its own node alone',
+  '%s: a late-joining phone sees a summary of earlier events although it traces only its own node',
   async (name, kinds) => {
     const screen = await phoneAfter(name);
-    const told = await soon('the story is known', () => {
+    const told = await soon('the summary is available', () => {
       const { missed } = screen;
       const moments = missed.value === null ? [] : soFar(storyOf(screen), missed.value.cameMs);
       return moments.length === kinds.length && moments;

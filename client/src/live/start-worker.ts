@@ -1,17 +1,20 @@
 import { signal } from '@preact/signals';
-import labWorker from 'lab-worker-url';
+import labWorker from 'node-worker-url';
 import type { WorkerEvents, WorkerPort } from '../node/index.js';
 import { copyScript } from './worker-copy.js';
 
-/** The worker's scripts in this page's memory; null until they are there. */
+/** Blob URL of the in-memory copy of the worker's scripts, or null if they have not been copied. */
 let copy: string | null = null;
 
 /** Whether downloading the worker's scripts has failed, because the server is offline or has been upgraded. */
 export const isWorkerMissing = signal(false);
 
-/** Copies the worker's scripts into memory, so that a crashed node can restart without the server. Does nothing if they are there. */
+/**
+ * Copies the worker's scripts into memory, so that a crashed node can restart without the server. Does
+ * nothing if they are already copied.
+ */
 export function keepWorker(): void {
-  // Sources that are served one by one can't be copied.
+  // The development server serves unbundled modules, which cannot be copied.
   if (import.meta.env.DEV || copy !== null) return;
   copyScript(labWorker).then(
     (address) => {
@@ -31,7 +34,7 @@ export function startWorker({ onMessage, onError }: WorkerEvents): WorkerPort {
   const script = copy ?? labWorker;
   const worker = create(script);
   if (worker === null) {
-    setTimeout(() => onError('this browser starts no worker'));
+    setTimeout(() => onError('this browser could not start a worker'));
     return { post: () => undefined, terminate: () => undefined };
   }
   worker.onmessage = ({ data }: MessageEvent<Parameters<WorkerEvents['onMessage']>[0]>) => onMessage(data);
@@ -53,7 +56,7 @@ function create(script: string, triesLeft = 1): Worker | null {
     return new Worker(script, { type: 'module' });
   } catch (cause) {
     if (triesLeft > 0) return create(script, triesLeft - 1);
-    console.error('The lab has no thread of its own:', cause);
+    console.error('Could not start the node worker:', cause);
     return null;
   }
 }

@@ -1,9 +1,10 @@
-/** How a built script names another one. */
+/** Matches a relative reference from one built chunk to another. */
 const partName = /\.\/[\w-]+-[\w-]{8}\.js/g;
 
 /**
- * Copies a built script, and all that it imports, into this page's memory; answers with the copy's address. The browser's cache is no
- * place to count on: it keeps nothing of a server whose certificate was accepted by hand, and drops what it likes.
+ * Copies a built script and all its imports into memory, and resolves to the copy's blob URL. The HTTP cache
+ * is not reliable enough: it can evict entries, and it stores nothing from a server whose certificate was
+ * accepted manually.
  */
 export function copyScript(url: string, copies = new Map<string, Promise<string>>()): Promise<string> {
   const copy = copies.get(url) ?? fetchWithParts(url, copies);
@@ -13,7 +14,7 @@ export function copyScript(url: string, copies = new Map<string, Promise<string>
 
 async function fetchWithParts(url: string, copies: Map<string, Promise<string>>): Promise<string> {
   const response = await fetch(url);
-  if (!response.ok) throw new Error(`${url} was answered with ${response.status}`);
+  if (!response.ok) throw new Error(`${url} responded with status ${response.status}`);
   const text = await response.text();
   const copyPart = async (name: string) => [name, await copyScript(new URL(name, url).href, copies)] as const;
   const parts = new Map(await Promise.all((text.match(partName) ?? []).map(copyPart)));

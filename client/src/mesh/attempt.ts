@@ -2,24 +2,29 @@ import type { Link } from './link.js';
 import type { ConnectionSignal, MeshSignal } from './signals.js';
 import type { SignalWay } from './types.js';
 
-/** One try to get a link up, and the link itself while it is up. */
+/** The state of one attempt to establish a link. It also represents the link while the link is up. */
 export type Attempt = {
   readonly link: Link;
   readonly generation: number;
   readonly initiatorSession: string;
   readonly cancelDeadline: () => void;
-  /** The initiator's signals, to be repeated to a page that was not there yet. */
+  /**
+   * The signals that the initiator has sent, kept so that they can be resent to a peer page that connects
+   * later.
+   */
   readonly sent: MeshSignal[];
-  /** The page at the other end, once it has answered (or made the offer). */
+  /** The session id of the peer's page, known once its answer or offer has arrived. */
   peerSession: string | null;
-  /** How the peer's description came, which says whom the connection leads to. */
+  /**
+   * The route by which the peer's session description arrived. That route determines who is at the other end.
+   */
   way: SignalWay;
-  /** Its own signals go by linked tabs, where there are any. */
+  /** True if this attempt sends its signals through linked tabs when any are available. */
   readonly byTabs: boolean;
   upAtMs: number | null;
 };
 
-/** A connection's signal, as the page `session` says it to the peer. */
+/** Wraps a connection's signal in a `MeshSignal` that the page `session` sends to the peer. */
 export function meshSignal(signal: ConnectionSignal, session: string, initiatorSession: string): MeshSignal {
   switch (signal.type) {
     case 'candidate':

@@ -3,51 +3,73 @@ import type { Fingerprints } from './fingerprint.js';
 import type { ConnectionSignal } from './signals.js';
 import type { LinkProblem, Tampering } from './types.js';
 
-/** How a connection ended. `peer`: the other side closed it, which a healthy page does not do without a goodbye. */
+/**
+ * How a connection ended. `peer` means that the other side closed it; a healthy page sends `goodbye` before
+ * doing so.
+ */
 export type ConnectionEnd =
   | { readonly by: 'peer' }
   | { readonly by: 'failure'; readonly problem: LinkProblem };
 
 export type ConnectionEvents = {
   onSignal(signal: ConnectionSignal): void;
-  /** Both channels are open. */
+  /** Called when both data channels are open. */
   onReady(): void;
-  /** A `Uint8Array`, or whatever else the peer sent. */
+  /** Called for each incoming message. It is normally a `Uint8Array`, but a peer can send anything. */
   onMessage(channel: ChannelName, message: unknown): void;
-  /** The channel has room again. */
+  /** Called when the channel's send buffer has capacity again. */
   onWritable(channel: ChannelName): void;
-  /** ICE has lost sight of the peer, or sees it again. */
+  /** Called when ICE loses or regains connectivity to the peer. */
   onIce(reachable: boolean): void;
-  /** A packet was not believed. DTLS drops such packets without a word: the relay's connections alone tell. */
+  /**
+   * Called when a packet fails verification. Only relay connections report this, because DTLS drops such
+   * packets silently.
+   */
   onTampered?(tampering: Tampering): void;
-  /** Called once, never after `destroy`, and never before the factory has returned. */
+  /**
+   * Called once when the connection ends. It is never called after `destroy` or before the factory has
+   * returned.
+   */
   onEnd(end: ConnectionEnd): void;
 };
 
 /**
- * Two ordered, reliable channels to one peer: an RTCPeerConnection, or their like through the relay. No method throws. After
- * `destroy` nothing is reported any more.
+ * Two ordered, reliable channels to one peer, over an RTCPeerConnection or the relay. No method throws, and
+ * no events are emitted after `destroy`.
  */
 export type Connection = {
-  /** Takes what the other side's connection wanted signaled. */
+  /** Handles a signaling message from the peer's connection. */
   signal(signal: ConnectionSignal): void;
-  /** Copies the bytes. A channel that is not open drops them; the end of the connection is then on its way. */
+  /**
+   * Sends a copy of the message. If the channel is not open, the message is dropped and `onEnd` follows
+   * shortly.
+   */
   send(channel: ChannelName, message: Uint8Array<ArrayBuffer>): void;
-  /** Bytes that the channel has taken and not yet sent. */
+  /** Returns the number of bytes that are buffered on the channel and not yet sent. */
   bufferedBytes(channel: ChannelName): number;
   /**
-   * Fingerprints of the certificates at both ends, from `onReady` on; null where the descriptions do not name exactly one each. This
-   * side's DTLS holds the other side to the remote one.
+   * Returns the certificate fingerprints of both ends, available from `onReady` onwards. Returns null unless
+   * each session description contains exactly one. The local DTLS stack verifies the peer against the remote
+   * fingerprint.
    */
   fingerprints(): Fingerprints | null;
-  /** Answers, later or at once, whether the bytes go by way of TURN; null while nobody knows. */
+  /**
+   * Calls `done`, synchronously or later, with whether traffic goes through a TURN server, or with null if
+   * that is not yet known.
+   */
   isByTurn(done: (isByTurn: boolean | null) => void): void;
-  /** One more data channel under this number, which both sides open. Absent where connections have none. */
+  /**
+   * Opens an extra data channel with this id; both sides must call it. Absent on connections that do not
+   * support extra channels.
+   */
   openChannel?(id: number): RTCDataChannel | null;
   destroy(): void;
 };
 
-/** The initiator makes the offer. `onWritable` comes when a channel's buffered amount has fallen to its `lowWaterBytes`. */
+/**
+ * Creates a connection to a peer. The initiator sends the offer. `onWritable` fires when a channel's buffered
+ * amount falls to its `lowWaterBytes`.
+ */
 export type ConnectionFactory = (
   options: {
     readonly peer: string;

@@ -5,7 +5,9 @@ type Offer = { readonly session: string; readonly generation: number };
 
 const CANDIDATES_MAX = 32;
 
-/** Signals that take different ways overtake each other: candidates of one offer to come are kept until it is here. */
+/**
+ * Buffers ICE candidates that arrive before their offer, which can happen when signals take different routes.
+ */
 export class EarlyCandidates {
   #offer: Offer | null = null;
   #candidates: Candidate[] = [];
@@ -18,7 +20,7 @@ export class EarlyCandidates {
     if (this.#candidates.length < CANDIDATES_MAX) this.#candidates.push(candidate);
   }
 
-  /** Gives the candidates of this offer, and keeps none. */
+  /** Returns the buffered candidates that belong to this offer and clears the buffer. */
   takeCandidates({ session, generation }: Offer): readonly Candidate[] {
     const isTheirs = this.#offer?.generation === generation && this.#offer.session === session;
     const candidates = isTheirs ? this.#candidates : [];

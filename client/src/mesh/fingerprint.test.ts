@@ -12,8 +12,8 @@ const sdp = (...lines: readonly string[]): string =>
     '\r\n',
   );
 
-describe('the fingerprint of a session description', () => {
-  it('is that of its one line, in upper or lower case, for the session or for a section', () => {
+describe('parseFingerprint', () => {
+  it('reads a single fingerprint in upper or lower case, at session or media level', () => {
     expect(fingerprintOf(sdp(line()))).toEqual(bytes);
     expect(fingerprintOf(sdp(line().toLowerCase()))).toEqual(bytes);
     expect(fingerprintOf(sdp(line(bytes, 'SHA-256')))).toEqual(bytes);
@@ -25,20 +25,20 @@ describe('the fingerprint of a session description', () => {
     ['none', sdp()],
     ['no description', ''],
     ['two values', sdp(line(), line(other))],
-    ['the same value under another hash', sdp(line(), line(bytes, 'sha-1'))],
-    ['another hash alone', sdp(line(bytes, 'sha-512'))],
-    ['another hash before the right one', sdp(line(other, 'sha-1'), line())],
+    ['the same value under a second hash algorithm', sdp(line(), line(bytes, 'sha-1'))],
+    ['only an unsupported hash algorithm', sdp(line(bytes, 'sha-512'))],
+    ['an unsupported hash algorithm before the supported one', sdp(line(other, 'sha-1'), line())],
     ['a value that is too short', sdp(line(bytes.subarray(1)))],
     ['a value that is too long', sdp(line(new Uint8Array([...bytes, 1])))],
     ['no value', sdp('a=fingerprint:sha-256 ')],
-    ['something behind the value', sdp(`${line()} ${hex(other)}`)],
-    ['a second line that can not be read', sdp(line(), 'a=fingerprint:')],
-    ['a second line in another case', sdp(line(), line(other).replace('a=fingerprint', 'A=FINGERPRINT'))],
-  ])('is none where the description has %s', (_, description) => {
+    ['trailing text after the value', sdp(`${line()} ${hex(other)}`)],
+    ['an unparsable second line', sdp(line(), 'a=fingerprint:')],
+    ['a second line in different letter case', sdp(line(), line(other).replace('a=fingerprint', 'A=FINGERPRINT'))],
+  ])('returns null if the description has %s', (_, description) => {
     expect(fingerprintOf(description)).toBeNull();
   });
 
-  it('is never another one than a line names, whatever stands around it', () => {
+  it('never returns a value other than the one in the fingerprint line, whatever text surrounds it', () => {
     fc.assert(
       fc.property(
         fc.string(),

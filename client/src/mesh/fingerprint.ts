@@ -1,4 +1,7 @@
-/** Both ends of a DTLS connection: the SHA-256 of each side's certificate, 32 bytes, as this side itself sees them. */
+/**
+ * The SHA-256 fingerprints (32 bytes each) of the two certificates of a DTLS connection, as seen by the local
+ * side.
+ */
 export type Fingerprints = {
   readonly local: Uint8Array;
   readonly remote: Uint8Array;
@@ -6,14 +9,15 @@ export type Fingerprints = {
 
 const LINE = /^a=fingerprint:(.*)$/gim;
 const VALUE = /^(\S+)[ \t]+([0-9a-f]{2}(?::[0-9a-f]{2})*)$/i;
-/** All browsers make certificates with this hash. */
+/** The hash algorithm that all browsers use for certificate fingerprints. */
 const HASH = 'sha-256';
 const HASH_BYTES = 32;
 
 /**
- * The fingerprint that a session description names, or null where it does not name exactly one. With several lines (RFC 8122
- * allows them) one browser would take the first, another the last, a third any: whoever adds one could have the certificate
- * checked against the one and the proof against the other. No browser writes more than one value, in however many sections.
+ * Returns the certificate fingerprint in an SDP description, or null unless there is exactly one distinct
+ * value. RFC 8122 allows several, but browsers differ in which one they use. An attacker could add a line so
+ * that the certificate is checked against one value and the identity proof against another. No browser writes
+ * more than one value, even across sections.
  */
 export function fingerprintOf(sdp: string): Uint8Array<ArrayBuffer> | null {
   const values = new Set<string>();

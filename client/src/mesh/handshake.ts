@@ -17,9 +17,12 @@ export type HandshakeOptions = {
   readonly peer: string;
   readonly identity: IdentityPort;
   readonly send: (message: HandshakeMessage) => void;
-  /** The peer is who it is taken for, and has been sent this side's proof. */
+  /** Called once the peer's identity is verified and the local proof has been sent. */
   readonly onProven: () => void;
-  /** `tell`: the peer does not know it yet. Nothing follows it. */
+  /**
+   * Called when authentication fails; no callback follows it. `notifyPeer` is true if the peer does not yet
+   * know about the failure.
+   */
   readonly onFailed: (problem: ProofProblem, tell: boolean) => void;
 };
 
@@ -30,9 +33,10 @@ type Stage =
   | { readonly kind: 'ended' };
 
 /**
- * The mutual proof over one connection: identities, then proofs, crosswise. A side makes one signature and checks one, however
- * much the other sends, and is done once its own proof is out and the other's has been looked at: so whoever is refused has
- * what it takes to see the reason for itself.
+ * Mutual authentication over one connection: both sides exchange identities and then signed proofs. Each side
+ * creates one signature and verifies one, however many messages the peer sends. It finishes only after
+ * sending its own proof and checking the peer's, so a rejected peer has enough information to find the cause
+ * itself.
  */
 export class Handshake {
   readonly #options: HandshakeOptions;
@@ -42,9 +46,11 @@ export class Handshake {
   #ownStatement: Uint8Array | null = null;
   #ownProofSent = false;
   #peerProof: Proof | null = null;
-  /** The verdict on the peer's proof; undefined as long as there is none. */
+  /**
+   * The problem found in the peer's proof: null if the proof is valid, undefined until it has been checked.
+   */
   #verdict: ProofProblem | null | undefined = undefined;
-  /** The peer has said that it does not take this side for what it says. */
+  /** True if the peer has rejected this side's proof. */
   isRefused = false;
 
   constructor(options: HandshakeOptions) {
@@ -56,18 +62,21 @@ export class Handshake {
     return this.#stage.kind === 'proven';
   }
 
-  /** The channels are open. `fingerprints`: null where the descriptions do not name one for each side. */
+  /**
+   * Starts the handshake once the channels are open. `fingerprints` is null unless each session description
+   * contains exactly one.
+   */
   begin(fingerprints: Fingerprints | null): void {
     if (this.#stage.kind !== 'closed') return;
     const { identity, send } = this.#options;
     send({ type: 'identity', publicKey: identity.publicKey, nonce: this.#nonce });
-    // No browser writes such a description: somebody on the way did.
+    // No browser writes such a description, so it must have been modified in transit.
     if (fingerprints === null) return this.#fail('fingerprint-swapped', true);
     this.#stage = { kind: 'begun', fingerprints };
     if (this.#peerIdentity !== null) this.#meet(this.#peerIdentity, fingerprints);
   }
 
-  /** Takes what the peer says of it. Answers with what is wrong, where it was not its turn. */
+  /** Handles a handshake message from the peer. Returns a violation if the message is out of sequence. */
   takeMessage(message: HandshakeMessage): MeshViolation | null {
     switch (message.type) {
       case 'identity':
@@ -80,16 +89,16 @@ export class Handshake {
     }
   }
 
-  /** Nothing is reported or sent any more. */
+  /** Stops the handshake. No further messages are sent and no callbacks are called. */
   end(): void {
     this.#stage = { kind: 'ended' };
   }
 
   #onIdentity(message: Identity): MeshViolation | null {
     if (this.#peerIdentity !== null)
-      return new MeshViolation('out-of-sequence', 'a second identity on one link');
+      return new MeshViolation('out-of-sequence', 'received a second identity message on the same link');
     this.#peerIdentity = message;
-    // The peer's channels may be open before one's own are.
+    // The peer's channels may open before the local ones do.
     if (this.#stage.kind === 'begun') this.#meet(message, this.#stage.fingerprints);
     return null;
   }
@@ -115,7 +124,7 @@ export class Handshake {
     const { identity } = this.#options;
     const peerIdentity = this.#peerIdentity;
     if (this.#stage.kind !== 'begun' || peerIdentity === null || this.#peerProof !== null)
-      return new MeshViolation('out-of-sequence', 'a proof before the identities, or a second one');
+      return new MeshViolation('out-of-sequence', 'received a proof before the identity exchange, or a second proof');
     this.#peerProof = proof;
     const { fingerprints } = this.#stage;
     const expected: LinkStatement = {
@@ -125,7 +134,7 @@ export class Handshake {
     };
     const { statement, signature } = proof;
     if (this.#ownStatement !== null && equalBytes(statement, this.#ownStatement)) {
-      // Its own words thrown back at it cost this tab no check.
+      // The peer reflected this side's own statement, so reject it without verifying the signature.
       this.#judge('proof-replayed');
       return null;
     }
@@ -137,7 +146,7 @@ export class Handshake {
 
   #onUnproven(): void {
     this.isRefused = true;
-    // The peer's proof goes before its refusal: without one there is nothing to find out here.
+    // The peer sends its proof before its rejection. If no proof has arrived, there is nothing to diagnose.
     if (this.#peerProof === null || this.#stage.kind === 'proven') this.#fail('proof-refused', false);
     else this.#settle();
   }

@@ -1,18 +1,19 @@
 /**
- * This tab's identity to the others, and its way to check theirs. Signing and checking answer later, by completion, as the
- * host's crypto does: they may take turns of the event loop, or another thread.
+ * Provides this tab's identity and verifies the identities of peers. Like the runtime's crypto port, it
+ * returns results through callbacks, because signing and verifying may be asynchronous or run on another
+ * thread.
  */
 export type IdentityPort = {
-  /** Proofs hold in this room alone. */
+  /** The room's code. Identity proofs are valid only in this room. */
   readonly room: string;
-  /** Ed25519, 32 bytes; this tab's id is the hash of it. */
+  /** The Ed25519 public key, 32 bytes. This tab's id is its hash. */
   readonly publicKey: Uint8Array;
   nodeIdOf(publicKey: Uint8Array): string;
-  /** So many bytes that nobody can guess. */
+  /** Returns `length` cryptographically secure random bytes. */
   randomBytes(length: number): Uint8Array<ArrayBuffer>;
-  /** Null where the browser has failed to sign. */
+  /** Signs the bytes and calls `done` with the signature, or with null if the browser failed to sign. */
   sign(bytes: Uint8Array, done: (signature: Uint8Array | null) => void): void;
-  /** Whether the key has signed these bytes. */
+  /** Calls `done` with whether `signature` is a valid signature of `bytes` under `publicKey`. */
   verify(
     publicKey: Uint8Array,
     bytes: Uint8Array,

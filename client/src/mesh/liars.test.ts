@@ -6,8 +6,8 @@ import { createPuppet, createWorld, infoOf, stateOf } from './virtual-pages.js';
 
 const other32 = new Uint8Array(32).fill(0x55);
 
-describe('somebody between two pages', () => {
-  it('is found by both, who are then brought together by another tab, and nobody else notices', () => {
+describe('the mesh under a man-in-the-middle attack', () => {
+  it('detects the attack on both pages and links them through a third tab, which is unaffected', () => {
     const world = createWorld();
     const { clock, open } = world;
     const [a, b, c] = [open('a'), open('b'), open('c')];
@@ -27,7 +27,7 @@ describe('somebody between two pages', () => {
   it.each([
     ['an identity of its own', 'identity', 'identity-mismatch'],
     ['a proof of its own', 'proof', 'proof-invalid'],
-  ] as const)('can not put %s in the place of theirs', (_, type, problem) => {
+  ] as const)('rejects an attacker that substitutes %s', (_, type, problem) => {
     const world = createWorld();
     const { clock, open } = world;
     const [a, b] = [open('a'), open('b')];
@@ -45,7 +45,7 @@ describe('somebody between two pages', () => {
     ]);
   });
 
-  it('who drops the proofs is not taken for either, and they too meet by way of another tab', () => {
+  it('times out when the attacker drops the proofs, then links through another tab', () => {
     const world = createWorld();
     const { clock, open } = world;
     const [a, b] = [open('a'), open('b')];
@@ -63,7 +63,7 @@ describe('somebody between two pages', () => {
     ]);
   });
 
-  it('is tried again ever more rarely, and not in a loop', () => {
+  it('retries with increasing backoff while the attack continues', () => {
     const world = createWorld();
     const { clock, network, open } = world;
     const [a, b] = [open('a'), open('b')];
@@ -79,11 +79,11 @@ describe('somebody between two pages', () => {
     expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('can not have connections made at will by offers', () => {
+  it("creates at most about one connection per second for an attacker's offers", () => {
     const { clock, network, relay, open } = createWorld();
     const b = open('b');
     const before = network.connections.length;
-    // Each leads to a connection whose other end says that it is eve.
+    // Each offer leads to a connection whose other end presents eve's key.
     for (let count = 1; count <= 100; count += 1) {
       const eve = network.connect(
         { peer: 'a', initiator: true, lowWaterBytes: { main: 0, bulk: 0 } },
@@ -119,7 +119,7 @@ describe('somebody between two pages', () => {
     expect(b.log.every((line) => line === 'unproven a identity-mismatch by server')).toBe(true);
   });
 
-  it('that is a tab which passes on signals is named, and the server is asked next', () => {
+  it('names the forwarding tab that impersonated the peer and signals through the server next', () => {
     const world = createWorld();
     const { clock, relay, open } = world;
     const a = open('a');
@@ -138,7 +138,7 @@ describe('somebody between two pages', () => {
     expect(stateOf(a, 'c')).toBe('direct');
   });
 
-  it('that is a tab which passes on signals is passed by, where another tab knows a way', () => {
+  it('avoids a malicious forwarding tab when another tab has a route', () => {
     const world = createWorld();
     const { clock, relay, open } = world;
     const [a, b, d] = [open('a'), open('b'), open('d')];
@@ -158,7 +158,7 @@ describe('somebody between two pages', () => {
     expect(d.log).toHaveLength(2);
   });
 
-  it('for one time is asked again, since no tab may know a way', () => {
+  it('retries the server after a one-off attack, in case no tab has a route', () => {
     const world = createWorld();
     const { clock, relay, open } = world;
     const [a, b] = [open('a'), open('b')];
@@ -173,14 +173,14 @@ describe('somebody between two pages', () => {
     expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('is not hurried by pages that it makes up', () => {
+  it('does not let forged session ids bypass the backoff', () => {
     const { clock, relay, a, puppet } = createPuppet((made) => made.sayIdentity(virtualKeyOf('eve')));
     expect(a.log).toEqual(['unproven b identity-mismatch by server']);
     const sent = relay.sent.length;
     clock.advance(1_900);
     expect(relay.sent.length).toBe(sent);
     for (let count = 0; count < 100; count += 1) {
-      // A page that answers, and is gone for the next.
+      // Each request comes from a new session, which answers once and is then replaced.
       puppet.session = `page ${count}`;
       const data = { kind: 'please', session: `page ${count}`, initiatorSession: null };
       relay.deliver({ from: 'b', to: 'a', generation: 0, data });
@@ -191,7 +191,7 @@ describe('somebody between two pages', () => {
     expect(tries.size).toBeLessThanOrEqual(11);
   });
 
-  it('who has written another certificate beside the right one is not believed either of them', () => {
+  it('rejects a session description that contains a second certificate fingerprint', () => {
     const { clock, network, open } = createWorld();
     network.ambiguous = true;
     const [a, b] = [open('a'), open('b')];

@@ -36,12 +36,12 @@ const malformed: readonly unknown[] = [
   { type: 'proof', signature: bytes(64), statement: bytes(513) },
 ];
 
-describe('the messages of a link', () => {
-  it.each(messages)('come back as they were: $type', (message) => {
+describe('link messages', () => {
+  it.each(messages)('round-trips a $type message', (message) => {
     expect(decodeLinkMessage(encodeLinkMessage(message))).toEqual(message);
   });
 
-  it('are a violation if they are anything else, and never throw', () => {
+  it('returns a violation for malformed input and never throws', () => {
     for (const message of malformed)
       expect(decodeLinkMessage(encodeValue([LINK_VERSION, message]))).toMatchObject({ code: 'malformed' });
     fc.assert(
@@ -51,7 +51,7 @@ describe('the messages of a link', () => {
     );
   });
 
-  it('of a page of another version say so', () => {
+  it('reports wrong-version for a message from another link version', () => {
     for (const version of [LINK_VERSION - 1, LINK_VERSION + 1])
       expect(decodeLinkMessage(encodeValue([version, messages[0]]))).toMatchObject({ code: 'wrong-version' });
   });

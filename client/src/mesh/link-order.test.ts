@@ -15,7 +15,7 @@ import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from './link-m
 import { virtualIdentity } from './virtual-identity.js';
 import { VirtualClock } from './virtual-network.js';
 
-/** The main channel's high-water mark, and the message that may cross it. */
+/** The main channel's high-water mark plus the one message that may exceed it. */
 const mainBufferedMax = 256 * 1024 + MESSAGE_BYTES_MAX;
 
 const ownFingerprint = new Uint8Array(32).fill(1);
@@ -23,12 +23,15 @@ const peerFingerprint = new Uint8Array(32).fill(2);
 
 type Handed = { readonly channel: ChannelName; readonly bytes: number; readonly lanes: readonly string[] };
 
-/** A link that is up, on channels whose buffers empty only when a test says so. */
+/** Creates an established link whose channel buffers drain only when the test calls `drain`. */
 function setUp() {
   const clock = new VirtualClock();
   const buffers: Record<ChannelName, number[]> = { main: [], bulk: [] };
   const readers = { main: new FrameReader('main'), bulk: new FrameReader('bulk') };
-  /** Messages that the browser was given, in this order; `lanes` are the frames of callers that were complete with it. */
+  /**
+   * The messages passed to the browser, in order. `lanes` lists the lanes of the caller frames that each
+   * message completed.
+   */
   const handed: Handed[] = [];
   const arrived: string[] = [];
   const onHanded: ((handed: Handed) => void)[] = [];
@@ -52,7 +55,7 @@ function setUp() {
     isByTurn: (done) => done(false),
     destroy: () => undefined,
   };
-  /** The other end, which proves who it is. */
+  /** The remote end of the handshake. */
   const peer = new Handshake({
     self: 'b',
     peer: 'a',
@@ -98,13 +101,16 @@ function setUp() {
     },
   );
   const told = (): ConnectionEvents => {
-    if (events === null) throw new Error('the link has made its connection');
+    if (events === null) throw new Error('the link has not created its connection');
     return events;
   };
   told().onReady();
   peer.begin({ local: peerFingerprint, remote: ownFingerprint });
   clock.run();
-  /** The browser sends the oldest `count` messages of a channel, and says so once its buffer is as low as was asked for. */
+  /**
+   * Simulates the browser sending a channel's oldest `count` messages, and calls `onWritable` if the buffer
+   * falls to its low-water mark.
+   */
   const drain = (channel: ChannelName, count: number): void => {
     const low = channel === 'main' ? 128 * 1024 : 0;
     const before = connection.bufferedBytes(channel);
@@ -147,8 +153,8 @@ const anyStep: fc.Arbitrary<Step> = fc.oneof(
   { weight: 2, arbitrary: fc.constant({ kind: 'turn' as const }) },
 );
 
-describe('the order in which a link hands frames to the browser', () => {
-  it('puts a protocol frame in front of a batch of telemetry that was sent before it in the same turn', () => {
+describe('Link send order', () => {
+  it('sends a protocol frame ahead of telemetry that was queued earlier in the same turn', () => {
     const { clock, link, handed } = setUp();
     link.send('bulk', frame(1, 40_000));
     link.send('protocol', frame(2, 100));
@@ -156,7 +162,7 @@ describe('the order in which a link hands frames to the browser', () => {
     expect(handed.map(({ channel }) => channel)).toEqual(['main', 'bulk']);
   });
 
-  it('lets at most one message of telemetry into the browser, so that a protocol frame finds 16 KiB in front of it', () => {
+  it('buffers at most one telemetry message, so a protocol frame waits behind at most 16 KiB', () => {
     const { clock, link, connection, handed, drain } = setUp();
     link.send('bulk', frame(1, 1_000_000));
     clock.run();
@@ -169,7 +175,7 @@ describe('the order in which a link hands frames to the browser', () => {
     expect(connection.bufferedBytes('bulk')).toBeLessThanOrEqual(MESSAGE_BYTES_MAX);
   });
 
-  it('holds telemetry back for as long as protocol frames wait, and goes on with it afterwards', () => {
+  it('holds back telemetry while protocol frames are queued and sends it afterwards', () => {
     const { clock, link, handed, arrived, drain } = setUp();
     link.send('protocol', frame(1, 600_000));
     link.send('bulk', frame(2, 100));
@@ -179,7 +185,7 @@ describe('the order in which a link hands frames to the browser', () => {
     expect(arrived).toEqual(['protocol 1', 'bulk 2']);
   });
 
-  it('holds for any sends, turns and drains: each lane in order, nothing urgent behind bulk, one bulk message at a time', () => {
+  it('keeps each lane in order, sends bulk last and buffers one bulk message at a time, for any sequence of sends and drains', () => {
     fc.assert(
       fc.property(fc.array(anyStep, { maxLength: 80 }), (steps) => {
         const { clock, link, connection, arrived, onHanded, drain } = setUp();
@@ -189,7 +195,8 @@ describe('the order in which a link hands frames to the browser', () => {
           expect(bytes).toBeLessThanOrEqual(MESSAGE_BYTES_MAX);
           if (channel === 'main')
             return expect(connection.bufferedBytes('main')).toBeLessThan(mainBufferedMax);
-          // All that is more urgent has been given to the browser whole, sent before this frame or after it.
+          // Every higher-priority frame has been passed to the browser in full, whether it was sent before or
+          // after this one.
           expect(urgentArrived()).toBe(sent.control.length + sent.protocol.length);
           expect(connection.bufferedBytes('bulk')).toBe(0);
         });

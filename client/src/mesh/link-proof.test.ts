@@ -21,7 +21,10 @@ const statement = fc.record<LinkStatement>({
   signer: party,
   verifier: party,
 });
-/** Values that only differ by where one field ends and the next begins are the ones that a bad encoding confuses. */
+/**
+ * Strings that differ only in where one field ends and the next begins, which an ambiguous encoding would
+ * confuse.
+ */
 const text = fc.constantFrom('', 'a', 'aa', 'ab', 'b', 'a\u0000', '\u0000a');
 const close = fc.record<LinkStatement>({
   room: text,
@@ -40,8 +43,8 @@ const expected: LinkStatement = {
   verifier: { id: 'a'.repeat(26), key: filled(4), nonce: filled(5), fingerprint: filled(6) },
 };
 
-describe('what is signed for a link', () => {
-  it('comes back as it was', () => {
+describe('encodeStatement', () => {
+  it('round-trips a statement', () => {
     fc.assert(
       fc.property(statement, (said) => {
         expect(readStatement(encodeStatement(said))).toEqual(said);
@@ -49,7 +52,7 @@ describe('what is signed for a link', () => {
     );
   });
 
-  it('has other bytes wherever it says anything else', () => {
+  it('encodes different statements as different bytes', () => {
     fc.assert(
       fc.property(close, close, (one, other) => {
         const isSame = JSON.stringify(one) === JSON.stringify(other);
@@ -59,18 +62,18 @@ describe('what is signed for a link', () => {
     );
   });
 
-  it('fits where ids and code are as long as they get', () => {
+  it('fits the size limit with ids and a room code of maximum length', () => {
     const longest = encodeStatement({ ...expected, room: 'x'.repeat(64) });
     expect(longest.length).toBeLessThanOrEqual(STATEMENT_BYTES_MAX);
   });
 
-  it('is nothing that another part of Quorate signs: it begins with its tag', () => {
+  it('starts with a domain separation tag', () => {
     const encoded = encodeStatement(expected);
     expect(new TextDecoder().decode(encoded.subarray(0, 21))).toBe('quorate link proof 1\n');
     expect(readStatement(encoded.subarray(21))).toBeNull();
   });
 
-  it('that can not be read is none, and never throws', () => {
+  it('decodes invalid bytes as null and never throws', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 64 }), (bytes) => {
         const tag = encodeStatement(expected).subarray(0, 21);
@@ -81,17 +84,17 @@ describe('what is signed for a link', () => {
   });
 });
 
-describe('a signed statement', () => {
+describe('checkStatement', () => {
   const problem = (change: Partial<LinkStatement>) =>
     statementProblem(expected, encodeStatement({ ...expected, ...change }));
   const signer = (change: Partial<Party>) => problem({ signer: { ...expected.signer, ...change } });
   const verifier = (change: Partial<Party>) => problem({ verifier: { ...expected.verifier, ...change } });
 
-  it('that says what it must is a proof', () => {
+  it('accepts the expected statement', () => {
     expect(problem({})).toBeNull();
   });
 
-  it('of other certificates tells of somebody in between', () => {
+  it('reports a man in the middle when only the fingerprints differ', () => {
     expect(signer({ fingerprint: filled(9) })).toBe('fingerprint-swapped');
     expect(verifier({ fingerprint: filled(9) })).toBe('fingerprint-swapped');
     expect(
@@ -102,7 +105,7 @@ describe('a signed statement', () => {
     ).toBe('fingerprint-swapped');
   });
 
-  it('of another link, pair, direction or room is a replay', () => {
+  it('reports a replay for a statement from another link, peer, direction or room', () => {
     for (const change of [{ id: 'c' }, { key: filled(9) }, { nonce: filled(9) }]) {
       expect(signer(change)).toBe('proof-replayed');
       expect(verifier(change)).toBe('proof-replayed');
@@ -114,7 +117,7 @@ describe('a signed statement', () => {
     );
   });
 
-  it('of no form, or with something behind it, proves nothing', () => {
+  it('rejects a malformed statement or one with trailing bytes', () => {
     expect(statementProblem(expected, new Uint8Array())).toBe('proof-invalid');
     expect(statementProblem(expected, new Uint8Array([...encodeStatement(expected), 0]))).toBe(
       'proof-invalid',

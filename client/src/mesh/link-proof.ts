@@ -5,9 +5,10 @@ import { LINK_VERSION } from './link-messages.js';
 import type { ProofProblem } from './types.js';
 
 /**
- * The statement that one side of a link signs to prove who it is. Its two roles are named by their ids, so that no proof can be sent back
- * to its maker; both nonces, both keys and the room stand in it, so that none holds on another link; and both fingerprints
- * as the signer sees them, so that none holds across somebody who has ended the encryption on the way.
+ * The statement that one side of a link signs to prove its identity. It names the signer and the verifier,
+ * which prevents reflection attacks. It includes both nonces, both keys and the room, which prevents replay
+ * on another link. It includes both certificate fingerprints as the signer sees them, which exposes a man in
+ * the middle.
  */
 export type LinkStatement = {
   readonly room: string;
@@ -15,25 +16,28 @@ export type LinkStatement = {
   readonly verifier: Party;
 };
 
-/** One end of a link. */
+/** The identity of one end of a link, as it appears in a signed handshake statement. */
 export type Party = {
   readonly id: string;
-  /** Ed25519, 32 bytes. */
+  /** The Ed25519 public key, 32 bytes. */
   readonly key: Uint8Array;
-  /** Drawn for this link, 32 bytes. */
+  /** A random 32-byte nonce generated for this link. */
   readonly nonce: Uint8Array;
-  /** The SHA-256 of the certificate at this end, as the signer sees it: 32 bytes. */
+  /** The SHA-256 fingerprint (32 bytes) of this end's certificate, as seen by the signer. */
   readonly fingerprint: Uint8Array;
 };
 
-/** Each kind of statement begins with a tag of its own, so that a signature of one kind can't pass for another. */
+/**
+ * A domain separation tag, which prevents a signature on one kind of statement from being used as another
+ * kind.
+ */
 const TAG = new TextEncoder().encode('quorate link proof 1\n');
 
 const bytes = v.pipe(v.instance(Uint8Array), v.length(32));
 const PartySchema = v.strictTuple([v.string(), bytes, bytes, bytes]);
 const StatementSchema = v.strictTuple([v.literal(LINK_VERSION), v.string(), PartySchema, PartySchema]);
 
-/** The bytes that are signed. Two statements that differ in anything have different bytes. */
+/** Encodes a statement as the bytes to sign. Different statements always have different encodings. */
 export function encodeStatement({ room, signer, verifier }: LinkStatement): Uint8Array<ArrayBuffer> {
   const content = encodeValue([LINK_VERSION, room, partyTuple(signer), partyTuple(verifier)]);
   const encoded = new Uint8Array(TAG.length + content.length);
@@ -42,7 +46,7 @@ export function encodeStatement({ room, signer, verifier }: LinkStatement): Uint
   return encoded;
 }
 
-/** The statement that was signed, or null where it is none of this kind. */
+/** Decodes a signed statement. Returns null if the bytes are not a link statement. */
 export function readStatement(encoded: Uint8Array): LinkStatement | null {
   if (!equalBytes(encoded.subarray(0, TAG.length), TAG)) return null;
   const result = v.safeParse(StatementSchema, decoded(encoded.subarray(TAG.length)));
@@ -52,8 +56,8 @@ export function readStatement(encoded: Uint8Array): LinkStatement | null {
 }
 
 /**
- * The problem of a statement that bears the peer's signature, where `expected` is what it must say; null where it has none.
- * Only where all but the fingerprints is right has somebody else's encryption come between the two.
+ * Compares a statement that the peer has validly signed with the `expected` one. Returns the problem, or null
+ * if they match. A man in the middle is reported only if everything except the fingerprints matches.
  */
 export function statementProblem(expected: LinkStatement, encoded: Uint8Array): ProofProblem | null {
   if (equalBytes(encoded, encodeStatement(expected))) return null;
@@ -67,7 +71,7 @@ export function statementProblem(expected: LinkStatement, encoded: Uint8Array): 
   const isSameConnection =
     equalBytes(given.signer.fingerprint, expected.signer.fingerprint) &&
     equalBytes(given.verifier.fingerprint, expected.verifier.fingerprint);
-  // It says the right thing in other bytes than this version writes.
+  // If the fingerprints match too, the content is right but its encoding is not canonical.
   return isSameConnection ? 'proof-invalid' : 'fingerprint-swapped';
 }
 

@@ -19,26 +19,36 @@ import type { ConnectionSignal } from './signals.js';
 import type { DownReason, LinkProblem, ProofProblem, SendOutcome, Tampering } from './types.js';
 
 /**
- * A channel is given no more while it holds this much. `main`: small, so that what is urgent does not queue behind it.
- * `bulk`: one message of at most `MESSAGE_BYTES_MAX` at a time; all channels of a connection share its congestion window,
- * so that one message is what a protocol frame may find in front of it.
+ * No more messages are passed to a channel while it has this many bytes buffered. The `main` limit is small
+ * so that urgent frames do not queue behind others. `bulk` allows one message of up to `MAX_MESSAGE_BYTES` at
+ * a time: all channels of a connection share one congestion window, so a protocol frame waits behind at most
+ * that one message.
  */
 const HIGH_WATER_BYTES: Readonly<Record<ChannelName, number>> = { main: 256 * 1024, bulk: 1 };
 const LOW_WATER_BYTES: Readonly<Record<ChannelName, number>> = { main: 128 * 1024, bulk: 0 };
 const SILENT_AFTER_MS = 4_000;
-/** A link on which nothing was heard for so long pings: whatever the peer says by itself shows as well that it is there. */
+/**
+ * A link sends a ping after receiving nothing for this long. Any incoming message also shows that the peer is
+ * alive.
+ */
 const PING_AFTER_MS = 1_000;
 const SPEAKS_WITHIN_MS = 3_000;
-/** The round trip is measured anew at least so often. */
+/** Maximum interval between round-trip time measurements. */
 const MEASURE_EVERY_MS = 10_000;
-/** A ping that was not answered for so long is given up, and another one sent. */
+/** How long to wait for a pong before sending another ping. */
 const PING_TIMEOUT_MS = 10_000;
 const STATS_EVERY_MS = 10_000;
 const VIOLATIONS_MAX = 10;
 const VIOLATIONS_WITHIN_MS = 10_000;
-/** From when the channels are open. Forty tabs of a room that meet at once sign and check without WebCrypto for some seconds. */
+/**
+ * The handshake timeout, measured from when the channels open. Without WebCrypto, signing and verifying can
+ * take several seconds when forty tabs connect at once.
+ */
 const PROOF_TIMEOUT_MS = 10_000;
-/** The goodbye has to get out before the connection is closed; the peer closes at once when it hears it. */
+/**
+ * How long a connection stays open so that its `goodbye` message can be sent. The peer closes as soon as it
+ * receives that message.
+ */
 const GOODBYE_LINGER_MS = 1_000;
 const SMOOTHING = 0.5;
 
@@ -46,23 +56,23 @@ export type LinkEnd = { readonly reason: DownReason; readonly problem: LinkProbl
 
 export type LinkEvents = {
   onSignal(signal: ConnectionSignal): void;
-  /** Both sides are ready, and have proved who they are. */
+  /** Called once both sides are ready and authenticated. */
   onUp(): void;
   onFrame(lane: Lane, frame: Uint8Array<ArrayBuffer>): void;
   onChange(): void;
-  /** Whether an owner on the other side wants the link. */
+  /** Called with whether an owner on the peer's side wants the link. */
   onPeerWants(wanted: boolean): void;
   onViolation(violation: MeshViolation): void;
   onAccused(code: ViolationCode): void;
   onTampered(tampering: Tampering): void;
-  /** Called once, unless this side ended the link. */
+  /** Called once when the link ends, unless this side ended it. */
   onEnd(end: LinkEnd): void;
 };
 
 export type LinkOptions = Pick<PairContext, 'self' | 'identity' | 'connect' | 'scheduler' | 'writer'> & {
   readonly peer: string;
   readonly initiator: boolean;
-  /** Whether an owner on this side wants the link, asked when the link gets ready. */
+  /** Returns whether a local owner wants the link. Called when the handshake succeeds. */
   readonly wanted: () => boolean;
 };
 
@@ -71,8 +81,9 @@ type Phase = 'opening' | 'up' | 'ended';
 type ChannelState = { readonly reader: FrameReader; readonly queue: SendQueue };
 
 /**
- * One generation of the link to one peer: proofs of who both are, then frames, pings, silence, violations and goodbyes over a
- * connection. Before the peer is proven nothing that it sends is handed on or answered.
+ * One generation of the link to a peer. It authenticates both sides over a connection and then handles
+ * frames, pings, silence detection, protocol violations and shutdown. Until the peer is authenticated, its
+ * frames are not delivered and its pings are not answered.
  */
 export class Link {
   readonly #options: LinkOptions;
@@ -83,10 +94,10 @@ export class Link {
   #cancelDeadline = (): void => undefined;
   #phase: Phase = 'opening';
   #flushing = false;
-  /** Its channels are open, so that it has a deadline of its own. */
+  /** True once the data channels are open. From then on the link enforces its own handshake timeout. */
   isOpen = false;
   #isOtherVersion = false;
-  /** The peer's hello, which may be here before its proof has been checked. */
+  /** The peer's `hello`, which may arrive before its proof has been verified. */
   #hello: { readonly wanted: boolean } | null = null;
   #heardAtMs: number;
   #silent = false;
@@ -138,7 +149,7 @@ export class Link {
     return this.#isByTurn ? 'turn' : 'direct';
   }
 
-  /** It is up, and the peer was heard on it a moment ago. */
+  /** True if the link is up and has received something from the peer recently. */
   get speaks(): boolean {
     const heardMs = this.#options.scheduler.now() - this.#heardAtMs;
     return this.#phase === 'up' && !this.#silent && heardMs <= SPEAKS_WITHIN_MS;
@@ -159,18 +170,21 @@ export class Link {
     return this.#phase === 'up' ? (this.#connection.openChannel?.(id) ?? null) : null;
   }
 
-  /** Tells the peer whether an owner on this side wants the link. */
+  /** Informs the peer whether a local owner wants the link. */
   tellWanted(wanted: boolean): void {
-    // Until then the hello is still to come, and will tell.
+    // Before authentication, the upcoming `hello` carries this flag instead.
     if (this.#handshake.isProven) this.#tellPeer({ type: 'wanted', wanted });
   }
 
-  /** Tells the peer that something it sent by another way than this link broke the rules. */
+  /** Informs the peer of a protocol violation in something that it sent outside this link. */
   accuse(code: ViolationCode): void {
     this.#tellPeer({ type: 'violation', code });
   }
 
-  /** Once a second or so. `slept`: this page itself did not run, so silence proves nothing. */
+  /**
+   * Runs periodic maintenance, about once a second. `wasSuspended` means that this page was not running, so
+   * the peer's silence is not counted.
+   */
   tick(slept: boolean): void {
     if (this.#phase !== 'up') return;
     const now = this.#options.scheduler.now();
@@ -186,7 +200,10 @@ export class Link {
     this.#flush();
   }
 
-  /** Ends the link from this side; nothing is reported any more. A page that is about to die can't linger. */
+  /**
+   * Ends the link from this side without emitting further events. Pass `linger = false` if the page is
+   * unloading and cannot wait.
+   */
   end(reason: DownReason, linger = true): void {
     if (this.#phase === 'ended') return;
     this.#close();
@@ -194,7 +211,7 @@ export class Link {
     this.#hangUp(linger);
   }
 
-  /** Past the queue: what ends the link may not wait for anything. */
+  /** Sends a message directly, bypassing the queue, because the message that ends a link must not wait. */
   #say(message: LinkMessage): void {
     const { writer } = this.#options;
     writer.put('link', encodeLinkMessage(message), 0);
@@ -207,7 +224,7 @@ export class Link {
     else this.#connection.destroy();
   }
 
-  /** Ends it without a word. */
+  /** Ends the link without notifying the peer. */
   destroy(): void {
     this.#close();
     this.#connection.destroy();
@@ -222,7 +239,7 @@ export class Link {
   #onReady(): void {
     if (this.#phase === 'ended') return;
     this.isOpen = true;
-    // It was told so in the meantime, and now it can hear it.
+    // The version mismatch was detected before the channels opened, so the peer can only be notified now.
     if (this.#isOtherVersion) return this.#abort('other-version');
     const fail = (): void => this.#abort('proof-timeout');
     this.#cancelDeadline = this.#options.scheduler.after(PROOF_TIMEOUT_MS, fail);
@@ -245,7 +262,10 @@ export class Link {
     this.#abort(problem, tell ? { type: 'unproven', problem } : { type: 'goodbye', reason: 'lost' });
   }
 
-  /** Gives up what is not up yet. The peer gets what was told it so far, its proof above all, and then the last word. */
+  /**
+   * Aborts a link that is not up yet. Queued messages, in particular the local proof, are flushed before
+   * `finalMessage` is sent.
+   */
   #abort(problem: LinkProblem, lastWord: LinkMessage = { type: 'goodbye', reason: 'lost' }): void {
     if (this.#phase !== 'opening') return;
     this.#flush();
@@ -282,10 +302,10 @@ export class Link {
       return;
     }
     if (!this.#handshake.isProven) {
-      this.violated(new MeshViolation('out-of-sequence', 'a frame before the hello of its receiver'));
+      this.violated(new MeshViolation('out-of-sequence', 'received a frame before sending hello'));
       return;
     }
-    // The bulk channel may overtake the hello, which the peer must have sent before.
+    // A frame on the bulk channel can overtake `hello`, which the peer must already have sent.
     this.#goUp();
     this.#events.onFrame(lane, frame);
   }
@@ -304,14 +324,16 @@ export class Link {
         return this.#events.onAccused(message.code);
       default:
         if (this.#handshake.isProven) return this.#onProvenMessage(message);
-        // It has proven this side, and thought better of its hello while its own proof is still being looked at here.
+        // The peer has authenticated this side and is updating its `hello` while its own proof is still being
+        // verified here.
         if (message.type === 'wanted' && this.#hello !== null) return this.#onHello(message.wanted);
-        this.violated(new MeshViolation('out-of-sequence', `a ${message.type} before the proof`));
+        this.violated(new MeshViolation('out-of-sequence', `received ${message.type} before the proof`));
     }
   }
 
   #onGoodbye(reason: DownReason): void {
-    // It has given up what was open and not up: for want of a proof, as this side would have in a moment.
+    // The peer abandoned an open link that was not up yet, which means that its handshake timed out. This
+    // side's would have timed out shortly.
     const problem = reason === 'lost' && this.#phase === 'opening' && this.isOpen ? 'proof-timeout' : null;
     this.#finish({ reason, problem });
   }
@@ -319,7 +341,7 @@ export class Link {
   #onHandshake(message: HandshakeMessage): void {
     const violation =
       this.#phase === 'up'
-        ? new MeshViolation('out-of-sequence', `${message.type} on a link that is up`)
+        ? new MeshViolation('out-of-sequence', `received ${message.type} on a link that is already up`)
         : this.#handshake.takeMessage(message);
     if (violation !== null) this.violated(violation);
   }
@@ -348,7 +370,7 @@ export class Link {
   }
 
   #onIce(reachable: boolean): void {
-    // The next byte that is heard shows that it is reachable again.
+    // No action is needed when ICE recovers: the next incoming message clears the silent state.
     if (this.#phase === 'up' && !reachable) this.#setSilent(true);
   }
 
@@ -358,14 +380,17 @@ export class Link {
     if (this.#phase === 'up') this.#events.onChange();
   }
 
-  /** The peer broke a rule of what goes over this link: it is told, and the link ends where it goes on doing so. */
+  /**
+   * Handles a protocol violation by the peer: notifies the peer, and ends the link if violations are too
+   * frequent.
+   */
   violated(violation: MeshViolation): void {
     if (this.#phase === 'ended') return;
     const now = this.#options.scheduler.now();
     this.#violationsAtMs = [...this.#violationsAtMs, now].filter((atMs) => now - atMs < VIOLATIONS_WITHIN_MS);
     this.#tellPeer({ type: 'violation', code: violation.code });
     this.#events.onViolation(violation);
-    // With a page of another version there is no link: neither could tell what the other proves.
+    // Pages with different link versions cannot verify each other's proofs, so they cannot be linked.
     if (violation.code === 'wrong-version' && !this.#handshake.isProven) this.#isOtherVersion = true;
     if (this.#isOtherVersion && this.isOpen) return this.#abort('other-version');
     if (this.#violationsAtMs.length < VIOLATIONS_MAX) return;
@@ -374,21 +399,22 @@ export class Link {
   }
 
   #onConnectionEnd(end: ConnectionEnd): void {
-    // Pages that close on purpose say goodbye first, so one that closes without a word is gone.
+    // A page that closes a link deliberately sends `goodbye` first, so a close without one means that the
+    // page is gone.
     if (end.by === 'peer') this.#finish({ reason: 'crashed', problem: null });
     else this.#finish({ reason: 'lost', problem: end.problem });
   }
 
   #finish({ reason, problem }: LinkEnd): void {
     const ended = this.#phase === 'ended';
-    // It hung up after its refusal, before the reason was found here.
+    // The peer rejected the local proof and closed the connection before this side found the cause.
     const isRefused = this.#handshake.isRefused;
     this.destroy();
     if (!ended) this.#events.onEnd({ reason, problem: isRefused ? 'proof-refused' : problem });
   }
 
   #tellPeer(message: LinkMessage): void {
-    // A peer that makes us say more than the lane holds goes without the answers.
+    // If a peer triggers more replies than the lane can hold, the excess replies are dropped.
     this.#push('link', encodeLinkMessage(message));
   }
 
@@ -404,7 +430,10 @@ export class Link {
     return true;
   }
 
-  /** Whether what was just queued does not go out at the end of this turn. */
+  /**
+   * Returns true if the channel is so full that a newly queued frame will not be sent at the end of this
+   * event loop turn.
+   */
   #waits(channel: ChannelName): boolean {
     const { main, bulk } = this.#channels;
     const mainBytes = main.queue.bytes + this.#connection.bufferedBytes('main');
@@ -415,8 +444,8 @@ export class Link {
   }
 
   /**
-   * Moves messages into the channels up to their high-water marks; `onWritable` goes on from there. Bulk goes only while
-   * nothing of the main channel's lanes waits here: it never leaves in front of what is more urgent.
+   * Writes queued messages to the channels up to their high-water marks; `onWritable` continues from there.
+   * Bulk data is written only while the main queue is empty, so it never goes ahead of more urgent frames.
    */
   #flush(): void {
     if (this.#phase === 'ended' || !this.isOpen) return;

@@ -1,8 +1,8 @@
-/** Whoever wants to hear of something. */
+/** A minimal event emitter for a single event type. */
 export class Listeners<Args extends readonly unknown[]> {
   readonly #listeners = new Set<(...args: Args) => void>();
 
-  /** Adds a listener; the answer removes it. */
+  /** Adds a listener and returns an unsubscribe function. */
   readonly add = (listener: (...args: Args) => void): (() => void) => {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

@@ -1,6 +1,6 @@
 import type { MeshListener, Scheduler } from './types.js';
 
-/** One listener that tells all of these, whoever is among them at that time. */
+/** Returns a listener that forwards each event to all listeners that are in the set at that time. */
 export function toAll(
   listeners: ReadonlySet<MeshListener>,
   scheduler: Pick<Scheduler, 'soon'>,
@@ -10,7 +10,7 @@ export function toAll(
       try {
         call(listener);
       } catch (error) {
-        // A listener's bug is reported as what it is, and may not stop the mesh.
+        // Rethrow later, so that a bug in a listener is reported without stopping the mesh.
         scheduler.soon(() => {
           throw error;
         });

@@ -4,8 +4,8 @@ import type { SendOutcome } from './types.js';
 import type { RelayedSignal } from './virtual-network.js';
 import { createPair, createWorld, infoOf, stateOf } from './virtual-pages.js';
 
-describe('the mesh: wishes', () => {
-  it('links two tabs that want each other, once', () => {
+describe('the mesh: connection requests', () => {
+  it('creates a single link when two tabs request each other', () => {
     const { a, b, network } = createPair();
     expect([a.log, b.log]).toEqual([['up b'], ['up a']]);
     expect(network.connections.length).toBe(2);
@@ -16,7 +16,7 @@ describe('the mesh: wishes', () => {
   it.each([
     ['a', 'b'],
     ['b', 'a'],
-  ])('links two tabs when only %s wants it', (wanting, wanted) => {
+  ])('links two tabs when only %s requests the link', (wanting, wanted) => {
     const { clock, open } = createWorld();
     const pages = { [wanting]: open(wanting), [wanted]: open(wanted) };
     pages[wanting]?.mesh.want(wanted, 'test');
@@ -25,7 +25,7 @@ describe('the mesh: wishes', () => {
     expect(pages[wanted]?.log).toEqual([`up ${wanting}`]);
   });
 
-  it('keeps a link until its last owner on either side has released it', () => {
+  it('keeps a link until the last owner on either side releases it', () => {
     const { a, b, clock } = createPair();
     a.mesh.want('b', 'second');
     a.mesh.release('b', 'test');
@@ -39,7 +39,7 @@ describe('the mesh: wishes', () => {
     expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['none', 'none']);
   });
 
-  it('ignores a release by somebody who is no owner', () => {
+  it('ignores a release by a non-owner', () => {
     const { a, b, clock } = createPair();
     b.mesh.release('a', 'test');
     a.mesh.release('b', 'stranger');
@@ -49,7 +49,7 @@ describe('the mesh: wishes', () => {
 });
 
 describe('the mesh: generations and sessions', () => {
-  it('is not disturbed by signals that arrive three times, nor by old ones that arrive again', () => {
+  it('ignores duplicated and replayed signals', () => {
     const { clock, relay, network, open } = createWorld();
     relay.copies = () => 3;
     const a = open('a');
@@ -68,7 +68,7 @@ describe('the mesh: generations and sessions', () => {
     expect([stateOf(a, 'b'), stateOf(b, 'a'), a.log.length]).toEqual(['direct', 'direct', 3]);
   });
 
-  it('replaces the link by a newer generation when one side has lost it unnoticed by the other', () => {
+  it('replaces the link with a newer generation when only one side notices a failure', () => {
     const { a, b, clock, network } = createPair();
     clock.advance(20_000);
     network.connections[1]?.fail('ice-failed');
@@ -78,7 +78,7 @@ describe('the mesh: generations and sessions', () => {
     expect(infoOf(a, 'b')?.generation).toBe(2);
   });
 
-  it.each(['a', 'b'])('links a page that comes back as %s at once, and calls the old one crashed', (id) => {
+  it.each(['a', 'b'])('links to a reloaded page %s immediately and reports the old page as crashed', (id) => {
     const { clock, relay, open, a, b } = createPair();
     clock.advance(20_000);
     const other = id === 'a' ? b : a;
@@ -96,9 +96,9 @@ describe('the mesh: generations and sessions', () => {
   });
 
   it.each([
-    ['of an older generation', (old: RelayedSignal, _last: RelayedSignal) => old],
+    ['from an older generation', (old: RelayedSignal, _last: RelayedSignal) => old],
     [
-      'to another page of this name',
+      'addressed to another session of this tab',
       (old: RelayedSignal, last: RelayedSignal) => ({
         ...old,
         generation: last.generation,
@@ -127,7 +127,7 @@ describe('the mesh: generations and sessions', () => {
     expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('keeps candidates that overtake their offer, those of an offer to come alone, and not without end', () => {
+  it('buffers a bounded number of candidates that arrive before their offer, and only for that offer', () => {
     const { clock, relay, network, open } = createWorld();
     relay.copies = () => 0;
     const a = open('a');
@@ -152,7 +152,7 @@ describe('the mesh: generations and sessions', () => {
     expect(taken).toEqual([...Array.from({ length: 32 }, (_, count) => `early ${count}`), 'late']);
   });
 
-  it('repeats an offer to a page that was not there when it was made', () => {
+  it('resends an offer to a page that was absent when it was first sent', () => {
     const { clock, network, open } = createWorld();
     const a = open('a');
     a.mesh.want('b', 'test');
@@ -166,7 +166,7 @@ describe('the mesh: generations and sessions', () => {
 });
 
 describe('the mesh: failures', () => {
-  it('makes a lost link again', () => {
+  it('re-establishes a lost link', () => {
     const { a, b, clock, network } = createPair();
     network.failAll('ice-failed');
     clock.run();
@@ -175,7 +175,7 @@ describe('the mesh: failures', () => {
     expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('gives a set-up that is stuck up after 15 seconds, and tries again', () => {
+  it('abandons a stuck connection setup after 15 seconds and retries', () => {
     const { clock, network, open } = createWorld();
     network.stuck = true;
     const a = open('a');
@@ -191,7 +191,7 @@ describe('the mesh: failures', () => {
     expect([a.log, b.log]).toEqual([['up b'], ['up a']]);
   });
 
-  it('knocks at the door of an absent peer for ever, without a connection for each knock', () => {
+  it('probes an absent peer indefinitely without creating a connection for each probe', () => {
     const { clock, relay, network, open } = createWorld();
     const a = open('a');
     a.mesh.want('b', 'test');
@@ -205,7 +205,7 @@ describe('the mesh: failures', () => {
     expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('makes a connection for whoever asks, but no more than one a second after failures', () => {
+  it('creates at most one connection per second for offer requests after failures', () => {
     const { clock, relay, network, open } = createWorld();
     network.exhausted = true;
     const a = open('a');
@@ -219,7 +219,7 @@ describe('the mesh: failures', () => {
     expect(stateOf(a, 'b')).not.toBe('direct');
   });
 
-  it('says when the browser has no connection left, and backs off', () => {
+  it("reports too-many-connections and backs off when the browser's connection limit is reached", () => {
     const { clock, network, open } = createWorld();
     network.exhausted = true;
     const a = open('a');
@@ -235,11 +235,11 @@ describe('the mesh: failures', () => {
     expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('meets a page whose predecessor spoke last', () => {
+  it("links to a reloaded page even if the old page's signals arrive after the new page's", () => {
     const { clock, relay, network, open } = createWorld();
     const a = open('a');
     const before = open('b');
-    // The old page's words are on their way for long, the new one's are not.
+    // The old page's signals are delayed, and the new page's are not.
     relay.delayMs = ({ from }) => (from === 'b' ? 700 : 0);
     a.mesh.want('b', 'test');
     network.stuck = true;
@@ -253,7 +253,7 @@ describe('the mesh: failures', () => {
     expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('goes on after any run of lost and repeated signals, failures, reloads, wishes and goodbyes', () => {
+  it('reconnects after any sequence of lost or duplicated signals, failures, reloads, requests and goodbyes', () => {
     const step = fc.tuple(
       fc.constantFrom('want', 'release', 'fail', 'reload', 'leave', 'close', 'stuck', 'gone', 'wait'),
       fc.constantFrom('a', 'b', 'c'),
@@ -312,7 +312,7 @@ describe('the mesh: failures', () => {
 });
 
 describe('the mesh: goodbyes', () => {
-  it('tells peers that the tab has left, and stays away until it wants a link again', () => {
+  it('notifies peers when the tab leaves and stays disconnected until it requests a link again', () => {
     const { a, b, clock } = createPair();
     b.mesh.goodbye('leave');
     clock.advance(120_000);
@@ -325,7 +325,7 @@ describe('the mesh: goodbyes', () => {
     expect(stateOf(a, 'b')).toBe('direct');
   });
 
-  it('calls a page that is hidden for good crashed, and links it again when it is shown from the cache', () => {
+  it('reports a page as crashed on pagehide and relinks it when it returns from the back/forward cache', () => {
     const { a, b, clock } = createPair();
     b.events.dispatchEvent(new Event('pagehide'));
     clock.advance(60_000);
@@ -338,7 +338,7 @@ describe('the mesh: goodbyes', () => {
     expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('does not start anew because a listener wants a link that went down with the page', () => {
+  it('does not reconnect an unloading page when a listener requests a link that just went down', () => {
     const { a, b, clock } = createPair();
     b.mesh.on({ onDown: (peer) => b.mesh.want(peer, 'again') });
     b.events.dispatchEvent(new Event('pagehide'));
@@ -354,14 +354,14 @@ describe('the mesh: goodbyes', () => {
     expect(stateOf(a, 'b')).toBe('direct');
   });
 
-  it('calls a page that closes its connection without a word crashed', () => {
+  it('reports a page as crashed when it closes its connection without a goodbye', () => {
     const { a, network, clock } = createPair();
     network.connections[1]?.destroy();
     clock.run();
     expect(a.log).toEqual(['up b', 'down b crashed']);
   });
 
-  it('reports nothing and keeps no timer after close', () => {
+  it('emits no events and creates no links after close', () => {
     const { a, b, clock } = createPair();
     b.mesh.close();
     clock.advance(60_000);
@@ -374,7 +374,7 @@ describe('the mesh: goodbyes', () => {
 });
 
 describe('the mesh: silence and round trips', () => {
-  it('measures the round trip by pings, and says that a link is silent when nothing is heard', () => {
+  it('measures the round-trip time with pings and marks a link silent when nothing arrives', () => {
     const { a, b, clock, network } = createPair();
     expect(infoOf(a, 'b')?.roundTripMs).toBe(0);
     clock.advance(30_000);
@@ -391,7 +391,7 @@ describe('the mesh: silence and round trips', () => {
     expect(a.log).toEqual(['up b']);
   });
 
-  it('is silent at once when ICE has lost sight of the peer, until it is heard again', () => {
+  it('marks a link silent as soon as ICE disconnects, until a message arrives', () => {
     const { a, b, clock, network } = createPair();
     clock.advance(10_000);
     network.connections[0]?.events.onIce(false);
@@ -401,7 +401,7 @@ describe('the mesh: silence and round trips', () => {
     expect(stateOf(a, 'b')).toBe('direct');
   });
 
-  it('does not blame its peers for the time it was frozen itself', () => {
+  it('does not mark peers silent for the time that this page was suspended', () => {
     const { a, clock } = createPair();
     clock.advance(10_000);
     const states: string[] = [];
@@ -410,7 +410,7 @@ describe('the mesh: silence and round trips', () => {
     expect(states).not.toContain('silent');
   });
 
-  it('says when a link goes by way of TURN', async () => {
+  it('reports when a link goes through TURN', async () => {
     const { a, clock, network } = createPair();
     for (const connection of network.connections) connection.byTurn = true;
     clock.advance(12_000);
@@ -420,7 +420,7 @@ describe('the mesh: silence and round trips', () => {
 });
 
 describe('the mesh: frames', () => {
-  it('sends the frames of one turn in one message', () => {
+  it('batches the frames of one event loop turn into one message', () => {
     const { a, b, clock, network } = createPair();
     const before = network.connections[0]?.messagesSent ?? 0;
     for (let byte = 0; byte < 50; byte += 1) a.mesh.send('b', 'protocol', Uint8Array.of(byte));
@@ -429,7 +429,7 @@ describe('the mesh: frames', () => {
     expect(b.frames.map(({ frame }) => frame[0])).toEqual(Array.from({ length: 50 }, (_, byte) => byte));
   });
 
-  it('queues behind a full channel, then overflows, and delivers in order what it had taken', () => {
+  it('queues frames behind a full channel, overflows at the limit, and delivers the accepted frames in order', () => {
     const { a, b, clock, network } = createPair();
     network.held = true;
     const outcomes: SendOutcome[] = [];
@@ -450,7 +450,7 @@ describe('the mesh: frames', () => {
     expect(b.frames.filter(({ lane }) => lane === 'protocol').map(({ frame }) => frame[0])).toEqual(taken);
   });
 
-  it('gives the channel no more than its high-water mark', () => {
+  it('does not fill a channel beyond its high-water mark', () => {
     const { a, clock, network } = createPair();
     network.held = true;
     a.mesh.send('b', 'protocol', new Uint8Array(4 * 1024 * 1024));
@@ -458,13 +458,13 @@ describe('the mesh: frames', () => {
     expect(network.connections[0]?.bufferedBytes('main')).toBeLessThanOrEqual(256 * 1024 + 16 * 1024);
   });
 
-  it('answers a frame that is too large and a peer without a link with an outcome', () => {
+  it('returns too-large for an oversized frame and no-link for an unlinked peer', () => {
     const { a } = createPair();
     expect(a.mesh.send('b', 'bulk', new Uint8Array(4 * 1024 * 1024 + 1))).toBe('too-large');
     expect(a.mesh.send('c', 'bulk', Uint8Array.of(1))).toBe('no-link');
   });
 
-  it('reports a listener that throws, and goes on with the others', () => {
+  it("rethrows a listener's error and still calls the other listeners", () => {
     const { a, b, clock } = createPair();
     const later: number[] = [];
     b.mesh.on({

@@ -21,37 +21,46 @@ import type {
 } from './types.js';
 
 const TICK_MS = 1_000;
-/** Longer than a hidden tab's timers are apart: the page was frozen, or its machine asleep. */
+/**
+ * A gap between ticks longer than this means that the page was frozen or the machine was asleep. Timer
+ * throttling in hidden tabs causes only shorter gaps.
+ */
 const SLEPT_AFTER_MS = 3_000;
-/** Peers beyond this are not let in; those that this tab wants always are. */
+/**
+ * Incoming signals from new peers are rejected beyond this number of peers. Peers that this tab wants are
+ * always allowed.
+ */
 const PEERS_MAX = 256;
 const SESSION_BYTES = 12;
-/** Answers to bad signals are few, so that garbage brings no storm of them: the server counts them as our signals. */
+/**
+ * Rate limits for replies to invalid signals. The server counts the replies as this tab's signals, so a flood
+ * of garbage must not cause a flood of replies.
+ */
 const REFUSALS_TO_ONE = { messagesMax: 1, messagesPerSecond: 1 } as const;
 const REFUSALS_TO_ALL = { messagesMax: 32, messagesPerSecond: 32 } as const;
 const callKinds: ReadonlySet<unknown> = new Set<MeshSignal['kind']>(['offer', 'please', 'knock']);
 
-/** The page's life cycle; `window` in the browser. */
+/** The source of page lifecycle events; `window` in a browser. */
 export type PageEvents = Pick<EventTarget, 'addEventListener' | 'removeEventListener'>;
 
-/** The ports that a page gives its mesh: `browserPorts` in a browser. */
+/** The environment that a mesh depends on. `browserPorts` provides it in a browser. */
 export type MeshPorts = {
   readonly connect: ConnectionFactory;
   readonly scheduler: Scheduler;
-  /** From 0 to 1. */
+  /** Returns a random number from 0 to 1. */
   readonly random: () => number;
   readonly page: PageEvents;
 };
 
 export type MeshOptions = MeshPorts & {
   readonly signal: SignalPort;
-  /** Its key is the one that `signal.self` is made of. */
+  /** The identity whose public key `signal.self` is derived from. */
   readonly identity: IdentityPort;
 };
 
 /**
- * Creates the mesh of this tab. It listens to `pagehide` to say goodbye as a crash, since a closed tab is one,
- * and to `pageshow` to create its links again when the page comes back from the browser's cache.
+ * Creates this tab's mesh. On `pagehide` it sends peers a crash `goodbye`, because a closed tab counts as
+ * crashed. On `pageshow` from the back/forward cache it re-establishes its links.
  */
 export function createMesh(options: MeshOptions): PathMesh {
   return new PairMesh(options);
@@ -115,7 +124,8 @@ class PairMesh implements PathMesh {
 
   want(peer: string, owner: string): void {
     if (this.#closed || peer === this.#context.self) return;
-    // A page on its way out must not start anew because somebody reacts to its links going down.
+    // Wake only after `leave`. An unloading page must not reconnect just because a listener reacts to its
+    // links going down.
     if (this.#presence === 'left') this.#wake();
     this.#pair(peer).want(owner);
   }
@@ -197,7 +207,8 @@ class PairMesh implements PathMesh {
       neighbours: () => this.#neighbours(),
       send: (neighbour, frame) => this.#pairs.get(neighbour)?.send('control', frame),
       onSignal: (from, generation, data, tab) => {
-        // Anybody on the way may have made it up: a link on which the peer itself speaks is not given up for it.
+        // Any forwarding tab could have forged the signal, so ignore it while the direct link to the peer is
+        // responsive.
         if (this.#pairs.get(from)?.speaks !== true)
           this.#onSignal(from, generation, data, { by: 'tab', tab });
       },
@@ -212,7 +223,7 @@ class PairMesh implements PathMesh {
     if (lane !== 'control' || !isPassingFrame(frame)) return this.#events.onFrame(peer, lane, frame);
     const violation = this.#passing.receive(peer, frame);
     if (violation === null) return;
-    // A neighbour that passes on many signals of others is slowed down, not cut off.
+    // A neighbour that forwards too many signals is throttled rather than disconnected.
     if (violation.code === 'too-often') this.#refuseSignal(peer, violation);
     else this.violated(peer, violation);
   }
@@ -226,7 +237,10 @@ class PairMesh implements PathMesh {
     return pair;
   }
 
-  /** Pairs at rest are kept, since they know which pages were succeeded, but not for ever. */
+  /**
+   * Evicts one idle peer if the table is full. Idle peers are otherwise kept, because they remember which
+   * sessions were superseded.
+   */
   #forgetIdle(): void {
     if (this.#pairs.size < PEERS_MAX) return;
     for (const [peer, pair] of this.#pairs) {
@@ -245,11 +259,14 @@ class PairMesh implements PathMesh {
     if (!this.#pairs.has(from) && this.#pairs.size >= PEERS_MAX)
       return this.#refuseSignal(from, new MeshViolation('bad-signal', `more than ${PEERS_MAX} peers`));
     if (this.#pair(from).onSignal(generation, signal, way)) return;
-    const text = `${signal.kind} came from the wrong side: the smaller node id makes the offers`;
+    const text = `${signal.kind} came from the wrong side; the node with the smaller id sends the offers`;
     this.#refuseSignal(from, new MeshViolation('bad-signal', text));
   }
 
-  /** Reports it, and tells the sender: over the link, or where there is none, the way that the signal came. */
+  /**
+   * Reports an invalid signal and notifies its sender, over the link if there is one and otherwise through
+   * the signaling port.
+   */
   #refuseSignal(from: string, violation: MeshViolation): void {
     this.#context.events.onViolation(from, violation);
     const now = this.#context.scheduler.now();
@@ -266,12 +283,12 @@ class PairMesh implements PathMesh {
   }
 }
 
-/** Whether a signal begins something new, rather than going on with it. */
+/** Returns true if the signal starts a new connection attempt rather than continuing one. */
 function isCall(data: unknown): boolean {
   return typeof data === 'object' && data !== null && 'kind' in data && callKinds.has(data.kind);
 }
 
-/** Names this page, unlike all others of this tab. */
+/** Generates a random session id that distinguishes this page load from all others of the same tab. */
 function newSession({ randomBytes }: IdentityPort): string {
   return [...randomBytes(SESSION_BYTES)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }

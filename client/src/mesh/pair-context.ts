@@ -3,15 +3,20 @@ import type { MeshOptions } from './mesh.js';
 import type { MeshSignal } from './signals.js';
 import type { MeshListener } from './types.js';
 
-/** Everything that all pairs of a mesh share. */
+/** The state and ports that all `PeerConnector` instances of a mesh share. */
 export type PairContext = Pick<MeshOptions, 'identity' | 'connect' | 'scheduler' | 'random'> & {
   readonly self: string;
-  /** Names this page, see signals.ts. */
+  /** The session id of this page load; see signals.ts. */
   readonly session: string;
-  /** Not after a goodbye: then wishes are only kept. */
+  /**
+   * Returns false after the mesh has said goodbye. Connection requests are then recorded but not acted on.
+   */
   readonly isAwake: () => boolean;
   readonly nextGeneration: () => number;
-  /** `byTabs`: by way of linked tabs, where there are any, even if the server would carry it. */
+  /**
+   * Sends a signal. If `viaPeers` is true, it goes through linked tabs when there are any, even if the server
+   * is available.
+   */
   readonly sendSignal: (to: string, generation: number, signal: MeshSignal, byTabs: boolean) => void;
   readonly writer: MessageWriter;
   readonly events: Required<MeshListener>;

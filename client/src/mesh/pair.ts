@@ -19,15 +19,21 @@ import {
 export const SET_UP_TIMEOUT_MS = 15_000;
 const BACKOFF_BASE_MS = 500;
 const BACKOFF_MAX_MS = 15_000;
-/** A link that has been up for so long counts as a success: its end starts the backoff from the beginning. */
+/** A link that stays up this long counts as a success, so the backoff resets when it ends. */
 const STABLE_AFTER_MS = 10_000;
-/** Doublings to begin with when the browser has no connection left; closed ones have to be collected first. */
+/**
+ * The minimum backoff exponent after the browser runs out of peer connections. Closed connections must be
+ * garbage-collected first.
+ */
 const NO_CONNECTION_LEFT_FAILURES = 4;
-/** Doublings to begin with after a peer was not taken for itself: whoever did that does it again. */
+/**
+ * The minimum backoff exponent after an authentication failure, because an attacker is likely to interfere
+ * again.
+ */
 const UNPROVEN_FAILURES = 3;
-/** A peer that keeps asking does not get connections faster than this. */
+/** The minimum interval between connection attempts for a peer that keeps requesting them. */
 const CONNECT_EVERY_MS = 1_000;
-/** An offer and its candidates; more are not kept for repetition. */
+/** Maximum number of signals (an offer and its candidates) kept for resending. */
 const SENT_SIGNALS_MAX = 64;
 
 type CandidateSignal = MeshSignal & { readonly kind: 'candidate' };
@@ -40,9 +46,10 @@ type Phase =
 const IDLE: Phase = { kind: 'idle' };
 
 /**
- * Keeps the link to one peer up for as long as somebody wants it. The smaller node id is the initiator: it
- * makes every offer, each under a new generation. The other side asks with `please`. After a failure the
- * initiator knocks and waits to be asked, so that an absent peer costs no connections.
+ * Maintains the link to one peer for as long as either side wants it. The node with the smaller id is the
+ * initiator and sends every offer, each with a new generation; the other side sends `request-offer`. After a
+ * failure the initiator sends `probe` and waits for a request, so that no connections are spent on an absent
+ * peer.
  */
 export class Pair {
   readonly peer: string;
@@ -52,7 +59,7 @@ export class Pair {
   #phase: Phase = IDLE;
   #peerWants = false;
   readonly #pages = new PeerPages();
-  /** The last offer that came in. */
+  /** The session and generation of the last offer received. */
   #seen: { readonly session: string; readonly generation: number } | null = null;
   readonly #early = new EarlyCandidates();
   readonly #ways = new SignalWays();
@@ -76,7 +83,7 @@ export class Pair {
     return this.#phase.kind === 'linked' && this.#phase.attempt.link.isUp;
   }
 
-  /** The link is up, and the peer was heard on it a moment ago. */
+  /** True if the link is up and has received something from the peer recently. */
   get speaks(): boolean {
     return this.#phase.kind === 'linked' && this.#phase.attempt.link.speaks;
   }
@@ -103,11 +110,14 @@ export class Pair {
     if (this.#phase.kind === 'waiting') this.#rest();
     if (this.#phase.kind !== 'linked') return;
     this.#phase.attempt.link.tellWanted(false);
-    // An attempt under way is let finish, for the peer may want it: the hellos tell.
+    // Let an attempt in progress finish, because the peer may want the link. The `hello` messages settle
+    // that.
     if (this.isUp) this.#closeIfUnwanted();
   }
 
-  /** Says goodbye and stops; `start` goes on, in the name of the owners that there were before a crash. */
+  /**
+   * Sends `goodbye` and stops. After a crash the owners are kept, so that `start` can resume on their behalf.
+   */
   stop(reason: 'crashed' | 'left'): void {
     if (reason === 'left') this.#owners.clear();
     if (this.#phase.kind === 'linked') {
@@ -122,7 +132,7 @@ export class Pair {
     else this.#call();
   }
 
-  /** Ends without a word. */
+  /** Stops without notifying the peer. */
   destroy(): void {
     if (this.#phase.kind === 'linked') {
       this.#phase.attempt.cancelDeadline();
@@ -144,7 +154,7 @@ export class Pair {
     return this.#phase.kind === 'linked' ? this.#phase.attempt.link.openChannel(id) : null;
   }
 
-  /** Tells the peer over the link that it broke the rules. False where there is no link. */
+  /** Informs the peer of a protocol violation over the link. Returns false if the link is not up. */
   accuse(code: ViolationCode): boolean {
     if (this.#phase.kind !== 'linked' || !this.isUp) return false;
     this.#phase.attempt.link.accuse(code);
@@ -159,7 +169,10 @@ export class Pair {
     if (this.#phase.kind === 'linked') this.#phase.attempt.link.tick(slept);
   }
 
-  /** Takes a signal of the peer, and how it came. Returns whether its kind fits the peer's role. */
+  /**
+   * Handles a signal from the peer that arrived by `route`. Returns false if the peer's role does not allow
+   * that kind of signal.
+   */
   onSignal(generation: number, signal: MeshSignal, way: SignalWay): boolean {
     const forInitiator = signal.kind === 'please' || signal.kind === 'answer';
     if (signal.kind !== 'candidate' && forInitiator !== this.#initiator) return false;
@@ -196,16 +209,19 @@ export class Pair {
 
   // Signals
 
-  /** Learns which page speaks. False if it is one that was succeeded by another. */
+  /**
+   * Records which of the peer's sessions sent a signal. Returns false if that session has been superseded.
+   */
   #meet(session: string): boolean {
     const page = this.#pages.meet(session, this.#context.scheduler.now(), this.isUp);
     if (page !== 'next') return page === 'same';
     const attempt = this.#phase.kind === 'linked' ? this.#phase.attempt : null;
-    // An offer that nobody has answered may still be answered by the new page.
+    // Keep an unanswered offer, because the peer's new page may still answer it.
     if (attempt !== null && attempt.peerSession !== null) {
       this.#endAttempt(attempt, 'replaced', { reason: 'crashed', problem: null });
     }
-    // Anybody on the way can make up a new page: it begins nothing anew with who was not the peer.
+    // A forwarder can forge a new session id, so do not reset the backoff soon after an authentication
+    // failure.
     if (this.#sinceUnprovenMs >= BACKOFF_MAX_MS) this.#failures = 0;
     return true;
   }
@@ -256,13 +272,13 @@ export class Pair {
         return;
       }
       const dropped = initiatorSession === attempt.initiatorSession && generation === attempt.generation;
-      // If not, it was asked for before the peer saw our offer.
+      // Unless the peer has dropped this attempt, it sent the request before it saw the offer.
       if (!dropped && session === attempt.peerSession) return;
       this.#endAttempt(attempt, 'replaced');
     }
     this.#peerWants = true;
     const dueMs = this.#connectedAtMs + CONNECT_EVERY_MS - this.#context.scheduler.now();
-    // The peer has just been heard by this way, so it can be reached by it.
+    // The request just arrived by this route, so the peer is reachable that way.
     const byTabs = way.by === 'tab';
     if (this.#failures === 0 || dueMs <= 0) this.#connect(byTabs);
     else this.#pause(dueMs, () => this.#connect(byTabs));
@@ -271,7 +287,7 @@ export class Pair {
   #onKnock(generation: number, session: string, way: SignalWay): void {
     if (this.#phase.kind === 'linked') {
       const { attempt } = this.#phase;
-      // The knock has been overtaken by an offer.
+      // The probe is stale: a newer offer has overtaken it.
       if (attempt.initiatorSession === session && attempt.generation > generation) return;
       this.#endAttempt(attempt, 'lost');
     }
@@ -306,7 +322,7 @@ export class Pair {
     this.#generation = generation;
     const { scheduler, events } = this.#context;
     const fail = (): void => {
-      // Once its channels are open it has its own time to prove who is there.
+      // Once the channels are open, the link enforces its own handshake timeout.
       if (!attempt.link.isOpen)
         this.#endAttempt(attempt, 'lost', { reason: 'lost', problem: 'set-up-timeout' });
     };
@@ -371,7 +387,10 @@ export class Pair {
     this.#endAttempt(this.#phase.attempt, 'released');
   }
 
-  /** Ends it from this side: `goodbye` is what the peer is told, `end` what the listeners are. */
+  /**
+   * Ends the attempt from this side. `goodbye` is the reason sent to the peer, and `end` is what local
+   * listeners receive.
+   */
   #endAttempt(
     attempt: Attempt,
     goodbye: DownReason,
@@ -390,7 +409,7 @@ export class Pair {
     this.#problem = problem;
     const now = this.#context.scheduler.now();
     if (attempt.upAtMs !== null && now - attempt.upAtMs >= STABLE_AFTER_MS) this.#failures = 0;
-    // A link that nobody wants any more has not failed.
+    // A link that was replaced or is no longer wanted does not count as a failure.
     if (reason !== 'replaced' && reason !== 'released') this.#failures += 1;
     if (problem === 'too-many-connections') {
       this.#failures = Math.max(this.#failures, NO_CONNECTION_LEFT_FAILURES);
@@ -399,7 +418,7 @@ export class Pair {
       this.#failures = Math.max(this.#failures, UNPROVEN_FAILURES);
       this.#unprovenAtMs = now;
     }
-    // Somebody on the way may be holding back the proofs.
+    // An attacker on this route may be withholding the proofs.
     if (isProofProblem(problem) || problem === 'proof-timeout') this.#ways.failed(attempt.way);
     if (this.#owners.size > 0) this.#wait();
     if (attempt.upAtMs !== null) this.#context.events.onDown(this.peer, reason);
@@ -407,7 +426,7 @@ export class Pair {
     this.#context.events.onChange(this.peer);
   }
 
-  // Waiting
+  // Backoff
 
   #rest(): void {
     if (this.#phase.kind === 'waiting') this.#phase.cancel();
@@ -430,7 +449,7 @@ export class Pair {
     this.#context.events.onChange(this.peer);
   }
 
-  /** Asks the peer to take part in the next attempt, and waits, each time longer. */
+  /** Asks the peer to take part in a new attempt, then backs off exponentially. */
   #call(): void {
     const session = this.#context.session;
     const byTabs = this.#ways.next();

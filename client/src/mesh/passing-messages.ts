@@ -4,37 +4,47 @@ import * as v from 'valibot';
 import { MeshViolation } from '../framing/index.js';
 
 /*
- * The mesh's own messages on the control lane: by them two tabs that have no link signal through others. Each begins with a byte that
- * begins no value of the codec, so that nothing else can be taken for one.
+ * The mesh's own messages on the control lane, which let two unlinked tabs signal through other tabs. Each
+ * starts with this byte. No value of the wire codec starts with it, so other frames cannot be mistaken for
+ * these.
  */
 export const OWN_TAG = 0xc1;
-/** A session description has at most 32 KiB; larger frames are not looked at. */
+/** Larger forwarding frames are rejected without being decoded. A session description is at most 32 KiB. */
 export const PASSING_FRAME_BYTES_MAX = 40 * 1024;
-/** Links that a message may cross. An overlay of a hundred tabs with six links each is four or five across. */
+/**
+ * Maximum number of links that a forwarded message may cross. An overlay of 100 tabs with six links each has
+ * a diameter of four or five.
+ */
 export const HOPS_MAX = 8;
 
 const node = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
-/** The session of the page that made it, and a number of its own. */
+/** A message id: the originating page's session id plus a counter. */
 const id = v.pipe(v.string(), v.minLength(1), v.maxLength(96));
-/** The links crossed before this one. */
+/** The number of links that the message crossed before the current one. */
 const hops = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(HOPS_MAX - 1));
 const route = { id, from: node, to: node, hops };
 
 const schema = v.variant('kind', [
-  /** The search for somebody with a link to `to`. Goes to all neighbours, once; each remembers whom it had it from. */
+  /**
+   * A route request that searches for a tab linked to `to`. It is flooded once to all neighbours, and each
+   * remembers where it came from.
+   */
   v.object({ kind: v.literal('find'), ...route }),
-  /** Goes back the way that the `find` of this id came: `to` is this way. */
+  /** A route reply. It follows the reverse path of the `find` with this id and reports a route to `to`. */
   v.object({ kind: v.literal('found'), id, to: node }),
-  /** A signal, on the way that was found. `data` is looked at by `to` alone. */
+  /** A signal that travels along a discovered route. Only `to` interprets `data`. */
   v.object({ kind: v.literal('pass'), ...route, generation: CounterSchema, data: v.unknown() }),
-  /** To `from`, back the way that its signal came: here is no way to `to` any more. */
+  /**
+   * A route error. It returns to `from` along the reverse path and reports that there is no longer a route to
+   * `to`.
+   */
   v.object({ kind: v.literal('lost'), from: node, to: node }),
 ]);
 
 export type PassingMessage = v.InferOutput<typeof schema>;
 
 export function isPassingFrame(frame: Uint8Array): boolean {
-  // Twice that byte begins a mark (paths/marks.ts).
+  // A frame that starts with this byte twice is a path marker (see paths/marks.ts).
   return frame[0] === OWN_TAG && frame[1] !== OWN_TAG;
 }
 
@@ -46,19 +56,19 @@ export function encodePassing(message: PassingMessage): Uint8Array<ArrayBuffer> 
   return frame;
 }
 
-/** Checks and decodes a frame that `isPassingFrame`. */
+/** Decodes and validates a frame for which `isForwardingFrame` is true. */
 export function decodePassing(frame: Uint8Array): PassingMessage | MeshViolation {
   if (frame.length > PASSING_FRAME_BYTES_MAX) {
-    return new MeshViolation('oversized', `a passed-on signal of ${frame.length} bytes`);
+    return new MeshViolation('oversized', `a forwarded signal of ${frame.length} bytes is too large`);
   }
   let value: unknown;
   try {
     value = decodeValue(frame.subarray(1));
   } catch (error) {
-    return new MeshViolation('malformed', `a passed-on signal that can't be decoded: ${String(error)}`);
+    return new MeshViolation('malformed', `cannot decode forwarded signal: ${String(error)}`);
   }
   const result = v.safeParse(schema, value, { abortEarly: true });
   if (result.success) return result.output;
   const [issue] = result.issues;
-  return new MeshViolation('malformed', `a passed-on signal: ${v.getDotPath(issue) ?? ''} ${issue.message}`);
+  return new MeshViolation('malformed', `invalid forwarded signal: ${v.getDotPath(issue) ?? ''} ${issue.message}`);
 }

@@ -2,7 +2,10 @@ import { forgetOldest } from '@quorate/shared/core';
 
 const PEERS_MAX = 256;
 
-/** A peer's budget: how much it may do at once, and how much of that comes back each second. Without bytes, messages alone count. */
+/**
+ * Token bucket settings for one peer: the burst size and the refill rate per second. If the byte limits are
+ * omitted, only messages are counted.
+ */
 export type BudgetLimits = {
   readonly messagesMax: number;
   readonly messagesPerSecond: number;
@@ -12,7 +15,10 @@ export type BudgetLimits = {
 
 type Budget = { messages: number; bytes: number; atMs: number };
 
-/** Bounds what is done for each peer, so that none can fill the others' links, or have this tab answer without end. */
+/**
+ * A per-peer token bucket rate limiter. It stops any one peer from flooding other tabs' links or triggering
+ * unlimited replies.
+ */
 export class PeerBudgets {
   readonly #limits: BudgetLimits;
   readonly #budgets = new Map<string, Budget>();
@@ -21,7 +27,10 @@ export class PeerBudgets {
     this.#limits = limits;
   }
 
-  /** Takes one message of so many bytes out of the peer's budget. False where it has too little left. */
+  /**
+   * Deducts one message of the given size from the peer's budget. Returns false if the budget is
+   * insufficient.
+   */
   spend(peer: string, nowMs: number, bytes = 0): boolean {
     const budget = this.#refill(peer, nowMs);
     if (budget.messages < 1 || budget.bytes < bytes) return false;
@@ -30,7 +39,7 @@ export class PeerBudgets {
     return true;
   }
 
-  /** Whether the peer has used up its messages for now. */
+  /** Returns true if the peer currently has no message tokens left. */
   isSpent(peer: string, nowMs: number): boolean {
     return this.#refill(peer, nowMs).messages < 1;
   }
@@ -42,7 +51,8 @@ export class PeerBudgets {
     budget.messages = Math.min(messagesMax, budget.messages + seconds * messagesPerSecond);
     budget.bytes = Math.min(bytesMax, budget.bytes + seconds * bytesPerSecond);
     budget.atMs = nowMs;
-    // The one that has spoken last is the last to be forgotten; links are fewer than this.
+    // Reinsert the entry so that the least recently active peer is evicted first. The limit exceeds the
+    // number of links.
     this.#budgets.delete(peer);
     this.#budgets.set(peer, budget);
     forgetOldest(this.#budgets, PEERS_MAX);

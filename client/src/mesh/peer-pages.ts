@@ -1,18 +1,22 @@
 const RETIRED_SESSIONS_MAX = 8;
-/** No signal is on its way for so long: a page that still speaks this long after its place was taken has not gone. */
+/**
+ * No signal is delayed for longer than this. A session that still sends signals this long after being
+ * superseded is therefore alive.
+ */
 const LATE_MAX_MS = 10_000;
 
 type Retired = { readonly session: string; readonly sinceMs: number };
 
-/** The pages that a peer has been: the one that speaks now, and the last of those that were succeeded by another. */
+/** Tracks a peer's page loads: its current session and its most recently superseded ones. */
 export class PeerPages {
   #session: string | null = null;
   #retired: readonly Retired[] = [];
 
   /**
-   * A page speaks. `next`: it has taken the place of the one before; `retired`: it is one whose place was taken. The last word
-   * of a page may come after the first of its successor, which then looks like the older one; so whoever goes on speaking is
-   * taken back, unless there is a link to the other (`isUp`).
+   * Records a signal from `session`. Returns `next` if it replaces the previous session and `retired` if it
+   * has been superseded. An old page's last signal can arrive after its successor's first, which wrongly
+   * retires the successor. A retired session that keeps sending is therefore reinstated, unless a link to the
+   * other session is up (`isUp`).
    */
   meet(session: string, nowMs: number, isUp: boolean): 'same' | 'next' | 'retired' {
     const retired = this.#retired.find((page) => page.session === session);

@@ -8,7 +8,7 @@ import { virtualIdentity, virtualKeyOf } from './virtual-identity.js';
 import { Puppet } from './virtual-liars.js';
 import { createPair, createPuppet, createWorld, infoOf, stateOf } from './virtual-pages.js';
 
-/** After both have said who they are. */
+/** Creates a page and a scripted peer that have exchanged identities but not proofs. */
 function createMet() {
   const met = createPuppet((puppet) => puppet.sayIdentity());
   return { ...met, statement: met.puppet.statement('a') };
@@ -16,8 +16,8 @@ function createMet() {
 
 const other32 = new Uint8Array(32).fill(0x55);
 
-describe('two pages', () => {
-  it('are linked once each has proved who it is, and no frame is handed on before', () => {
+describe('the link handshake', () => {
+  it('brings the link up once both sides are authenticated and delivers no frames before that', () => {
     const { clock, puppet, a, statement } = createMet();
     expect(stateOf(a, 'b')).toBe('connecting');
     expect(a.mesh.send('b', 'control', Uint8Array.of(1))).toBe('no-link');
@@ -27,7 +27,7 @@ describe('two pages', () => {
     expect(a.frames).toEqual([]);
     puppet.sayProof(statement);
     clock.run();
-    // Now a says that it takes b for b; b has not said so yet.
+    // At this point a has accepted b's proof, but b has not yet accepted a's.
     expect(puppet.heard.at(-1)).toEqual({ type: 'hello', wanted: true });
     expect(stateOf(a, 'b')).toBe('connecting');
     puppet.say({ type: 'hello', wanted: true });
@@ -37,7 +37,7 @@ describe('two pages', () => {
     expect(a.frames).toEqual([{ peer: 'b', lane: 'control', frame: Uint8Array.of(8) }]);
   });
 
-  it('are not linked by a hello alone, nor by frames, pings or wishes', () => {
+  it('does not bring the link up for a hello, frame, ping or wanted message without a proof', () => {
     const { clock, puppet, a } = createMet();
     puppet.say({ type: 'hello', wanted: true }, { type: 'ping', token: 1 }, { type: 'wanted', wanted: true });
     puppet.send('bulk', Uint8Array.of(1));
@@ -48,7 +48,7 @@ describe('two pages', () => {
     expect(puppet.heard.filter(({ type }) => type === 'pong')).toEqual([]);
   });
 
-  it('are believed when one thinks better of its wish while its proof is still being looked at', () => {
+  it("honours a wanted message that arrives while the peer's proof is still being verified", () => {
     const { clock, puppet, a, statement } = createMet();
     puppet.sayProof(statement);
     puppet.say({ type: 'hello', wanted: true }, { type: 'wanted', wanted: false });
@@ -57,11 +57,11 @@ describe('two pages', () => {
     expect(a.log).toEqual(['up b']);
     a.mesh.release('b', 'test');
     clock.run();
-    // Neither wants it any more.
+    // Neither side wants the link any more.
     expect(a.log).toEqual(['up b', 'down b released']);
   });
 
-  it('that come with their proofs in any order of turns are linked', () => {
+  it('links two pages regardless of signing and network delays', () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom(0, 1, 5, 40), { minLength: 1 }), (delaysMs) => {
         const { clock, network, open } = createWorld();
@@ -80,7 +80,7 @@ describe('two pages', () => {
   });
 });
 
-describe('a proof', () => {
+describe('identity proof verification', () => {
   const change = {
     signer: (part: Partial<LinkStatement['signer']>) => (said: LinkStatement) => ({
       ...said,
@@ -93,18 +93,18 @@ describe('a proof', () => {
   };
 
   it.each([
-    ['of another room', 'proof-replayed', (said: LinkStatement) => ({ ...said, room: 'another' })],
-    ['for another link of the two', 'proof-replayed', change.verifier({ nonce: other32 })],
-    ['of another link of the two', 'proof-replayed', change.signer({ nonce: other32 })],
-    ['for another tab', 'proof-replayed', change.verifier({ id: 'c', key: virtualKeyOf('c') })],
+    ['made for another room', 'proof-replayed', (said: LinkStatement) => ({ ...said, room: 'another' })],
+    ['with another verifier nonce', 'proof-replayed', change.verifier({ nonce: other32 })],
+    ['with another signer nonce', 'proof-replayed', change.signer({ nonce: other32 })],
+    ['made for another tab', 'proof-replayed', change.verifier({ id: 'c', key: virtualKeyOf('c') })],
     [
-      'in the other direction',
+      'made for the opposite direction',
       'proof-replayed',
       ({ room, signer, verifier }: LinkStatement) => ({ room, signer: verifier, verifier: signer }),
     ],
-    ['over other encryption at its maker', 'fingerprint-swapped', change.signer({ fingerprint: other32 })],
-    ['over other encryption here', 'fingerprint-swapped', change.verifier({ fingerprint: other32 })],
-  ] as const)('%s is %s, and the link is none', (_, problem, changed) => {
+    ['with another signer certificate', 'fingerprint-swapped', change.signer({ fingerprint: other32 })],
+    ['with another verifier certificate', 'fingerprint-swapped', change.verifier({ fingerprint: other32 })],
+  ] as const)('rejects a proof %s as %s and does not link', (_, problem, changed) => {
     const { clock, puppet, a, statement } = createMet();
     puppet.sayProof(changed(statement));
     puppet.say({ type: 'hello', wanted: true });
@@ -115,7 +115,7 @@ describe('a proof', () => {
     expect(infoOf(a, 'b')).toMatchObject({ state: 'backoff', problem });
   });
 
-  it('signed by another key than that of the id, or with a bit changed, proves nothing', () => {
+  it('rejects a proof that is corrupt or signed with the wrong key', () => {
     for (const spoil of [
       (puppet: Puppet, said: LinkStatement) => puppet.sayProof(said, virtualKeyOf('eve')),
       (puppet: Puppet) => puppet.sayProof(Uint8Array.of(1, 2, 3)),
@@ -129,7 +129,7 @@ describe('a proof', () => {
     }
   });
 
-  it('of an earlier link of the same two holds for no later one', () => {
+  it('rejects a proof replayed from an earlier link between the same two tabs', () => {
     const { clock, puppet, a, statement } = createMet();
     puppet.sayProof(statement);
     clock.run();
@@ -144,17 +144,17 @@ describe('a proof', () => {
     expect(a.log).toEqual(['up b', 'down b lost', 'unproven b proof-replayed by server']);
   });
 
-  it('of one’s own, thrown back, is a replay that costs no check', () => {
+  it("rejects a page's own reflected proof without verifying the signature", () => {
     const { clock, puppet, a, worked } = createMet();
     const own = puppet.heard.find(({ type }) => type === 'proof');
-    if (own === undefined) throw new Error('a has not proved itself');
+    if (own === undefined) throw new Error('a has not sent its proof');
     puppet.say(own);
     clock.run();
     expect(a.log).toEqual(['unproven b proof-replayed by server']);
     expect(worked).toEqual({ checked: 0, signed: 1 });
   });
 
-  it('is not even asked of a key that is not that of the id: one’s own, or a stranger’s', () => {
+  it("rejects a key that does not match the peer's id before signing or verifying anything", () => {
     for (const key of [virtualKeyOf('a'), virtualKeyOf('eve')]) {
       const { clock, puppet, a, worked } = createPuppet();
       puppet.sayIdentity(key);
@@ -165,7 +165,7 @@ describe('a proof', () => {
     }
   });
 
-  it('that does not come within ten seconds of the channels is not waited for', () => {
+  it('times out if no proof arrives within ten seconds of the channels opening', () => {
     const { clock, puppet, a } = createMet();
     clock.advance(9_900);
     expect(stateOf(a, 'b')).toBe('connecting');
@@ -175,7 +175,7 @@ describe('a proof', () => {
     expect(a.log).toEqual([]);
   });
 
-  it('has its ten seconds even where the connection took long', () => {
+  it('allows the full ten seconds for the proof even after a slow connection setup', () => {
     const { clock, network, relay, open } = createWorld();
     relay.delayMs = () => 7_000;
     const slow = (run: () => void): void => {
@@ -189,7 +189,7 @@ describe('a proof', () => {
     expect(network.connections.length).toBe(2);
   });
 
-  it('can be followed by no other: what is sent after is neither signed nor checked', () => {
+  it('does not sign or verify again for repeated identities and proofs', () => {
     const { clock, puppet, a, statement, worked } = createMet();
     puppet.sayProof(statement);
     for (let count = 0; count < 1_000; count += 1) {
@@ -202,7 +202,7 @@ describe('a proof', () => {
     expect(a.log.filter((line) => line === 'violation b out-of-sequence')).toHaveLength(10);
   });
 
-  it('that was refused there is said to be that alone, whatever reason is given', () => {
+  it('reports proof-refused when the peer rejects the local proof, whatever reason it gives', () => {
     for (const problem of proofProblems) {
       const { clock, puppet, a, statement } = createMet();
       puppet.sayProof(statement);
@@ -212,7 +212,7 @@ describe('a proof', () => {
     }
   });
 
-  it('that was refused there after it was taken here leaves no link either', () => {
+  it('does not link if the peer rejects the local proof after its own was accepted', () => {
     const { clock, puppet, a, statement } = createMet();
     puppet.sayProof(statement);
     clock.run();
@@ -221,7 +221,7 @@ describe('a proof', () => {
     expect(a.log).toEqual(['unproven b proof-refused by server']);
   });
 
-  it('is in vain on a link that is up', () => {
+  it('treats a proof rejection on an established link as a violation and stays up', () => {
     const { a, clock, network } = createPair();
     const [mine] = network.connections;
     const frame = encodeLinkMessage({ type: 'unproven', problem: 'proof-invalid' });
@@ -231,7 +231,7 @@ describe('a proof', () => {
     expect(stateOf(a, 'b')).toBe('direct');
   });
 
-  it('is not made by anything that one without the key can say', () => {
+  it('never authenticates a peer that lacks the private key, whatever it sends', () => {
     const bytes = (length: number) => fc.uint8Array({ minLength: length, maxLength: length });
     const message: fc.Arbitrary<LinkMessage> = fc.oneof(
       fc.record({
@@ -265,10 +265,10 @@ describe('a proof', () => {
   });
 });
 
-describe('pages of other versions', () => {
+describe('link version mismatch', () => {
   const hello = encodeValue([LINK_VERSION + 1, { type: 'hello' }]);
 
-  it('are told so, and there is no link', () => {
+  it('reports wrong-version to the peer and does not link', () => {
     const { clock, puppet, a } = createPuppet((made) => made.send('link', hello));
     expect(puppet.heard).toContainEqual({ type: 'violation', code: 'wrong-version' });
     expect(a.log).toEqual(['violation b wrong-version']);
@@ -277,7 +277,7 @@ describe('pages of other versions', () => {
     expect(puppet.links).toBeLessThan(12);
   });
 
-  it('are told so even where they are heard before the own channels are open', () => {
+  it("reports wrong-version even if the peer's message arrives before the local channels open", () => {
     const { clock, network, open, relay } = createWorld();
     const a = open('a');
     const puppet = new Puppet(network, 'b');

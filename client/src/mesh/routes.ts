@@ -1,19 +1,24 @@
 import { forgetOldest } from '@quorate/shared/core';
 
-/** Peers to which a way is known. */
+/** Maximum number of destinations in the routing table. */
 const TARGETS_MAX = 256;
-/** Ways to one peer, by different neighbours. */
+/** Maximum number of routes to one destination, each through a different neighbour. */
 const WAYS_MAX = 4;
-/** A way by which nothing has gone or come for so long is not trusted any more. */
+/** A route expires after being unused for this long. */
 const FRESH_MS = 30_000;
 
 type Ways = { neighbours: string[]; usedAtMs: number };
 
-/** By which neighbours a peer without a link can be reached, best first, as far as this tab has heard. Bounded. */
+/**
+ * A bounded routing table. For each unlinked peer it lists the neighbours through which that peer can be
+ * reached, best first.
+ */
 export class Routes {
   readonly #ways = new Map<string, Ways>();
 
-  /** The neighbour to go by, of those that are linked now. */
+  /**
+   * Returns the best currently linked neighbour for reaching `target`, or null if there is no valid route.
+   */
   next(target: string, nowMs: number, isLinked: (neighbour: string) => boolean): string | null {
     const ways = this.#ways.get(target);
     if (ways === undefined) return null;
@@ -27,14 +32,14 @@ export class Routes {
     return null;
   }
 
-  /** A way that was heard of: the best if none is known, else another to turn to. */
+  /** Adds a route. It becomes the best route if it is the only one, and a fallback otherwise. */
   add(target: string, neighbour: string, nowMs: number): void {
     const ways = this.#fresh(target, nowMs);
     if (!ways.neighbours.includes(neighbour)) ways.neighbours.push(neighbour);
     if (ways.neighbours.length > WAYS_MAX) ways.neighbours.splice(1, 1);
   }
 
-  /** A way by which the target itself has just been heard: the best there is. */
+  /** Makes `neighbour` the best route, because a message from the target has just arrived through it. */
   prefer(target: string, neighbour: string, nowMs: number): void {
     const ways = this.#fresh(target, nowMs);
     ways.neighbours = [neighbour, ...ways.neighbours.filter((other) => other !== neighbour)].slice(
@@ -43,13 +48,16 @@ export class Routes {
     );
   }
 
-  /** A signal by the first way was not answered. The next ones go another way, if one is known. */
+  /**
+   * Removes the best route after a signal sent along it went unanswered, so that later signals use a
+   * fallback.
+   */
   turn(target: string): void {
     const [first] = this.#ways.get(target)?.neighbours ?? [];
     if (first !== undefined) this.drop(target, first);
   }
 
-  /** The neighbour says that it knows no way. */
+  /** Removes the route to `target` through `neighbour`. */
   drop(target: string, neighbour: string): void {
     const ways = this.#ways.get(target);
     if (ways === undefined) return;

@@ -5,7 +5,7 @@ import { decodePassing, encodePassing, HOPS_MAX, type PassingMessage } from './p
 import { SignalPassing } from './signal-passing.js';
 import { createWorld, type Page, stateOf } from './virtual-pages.js';
 
-/** Pages linked as these pairs say, whose server then goes. */
+/** Creates pages with the given links and then takes the signaling server down. */
 function createLinked(ids: readonly string[], pairs: readonly (readonly [string, string])[]) {
   const world = createWorld();
   const pages = new Map(ids.map((id) => [id, world.open(id)]));
@@ -37,19 +37,19 @@ const chain = (ids: readonly string[]) =>
 const lettersTo = (last: string) =>
   Array.from({ length: last.charCodeAt(0) - 96 }, (_, i) => String.fromCharCode(97 + i));
 
-describe('signals through peers', () => {
-  it('make a lost link anew while the server is gone', () => {
+describe('signaling through peers', () => {
+  it('re-establishes a lost link while the server is down', () => {
     const ids = ['a', 'b', 'c', 'd'];
     const { clock, network, page } = createLinked(ids, allPairs(ids));
     clock.advance(20_000);
-    // The first connections are those of a and b, who were linked first.
+    // The first connections belong to a and b, which were linked first.
     network.connections[0]?.fail('ice-failed');
     clock.advance(8_000);
     expect(page('a').log).toEqual(['up b', 'up c', 'up d', 'down b lost', 'up b']);
     expect(stateOf(page('b'), 'a')).toBe('direct');
   });
 
-  it('open a link between two that never had one, over two hops and over as many as there may be', () => {
+  it('opens a new link across two hops and across the maximum number of hops', () => {
     const ids = lettersTo('i');
     const { clock, page, relay } = createLinked(ids, chain(ids));
     relay.undelivered.length = 0;
@@ -60,7 +60,7 @@ describe('signals through peers', () => {
     expect(ids.length).toBe(HOPS_MAX + 1);
   });
 
-  it.each(['j', 'l'])('go no further than that: not to %s, and nobody is told off for it', (far) => {
+  it.each(['j', 'l'])('does not reach %s beyond the hop limit and reports no violation', (far) => {
     const ids = lettersTo(far);
     const { clock, page, pages } = createLinked(ids, chain(ids));
     page('a').mesh.want(far, 'test');
@@ -69,7 +69,7 @@ describe('signals through peers', () => {
     for (const { log } of pages.values()) expect(log.filter((line) => !line.startsWith('up'))).toEqual([]);
   });
 
-  it('bring one half of a mesh to the other by the one link that joins them', () => {
+  it('fully connects two halves of a mesh that are joined by a single link', () => {
     const [left, right] = [
       ['a', 'b', 'c'],
       ['x', 'y', 'z'],
@@ -82,7 +82,7 @@ describe('signals through peers', () => {
     for (const [a, b] of allPairs(ids)) expect(stateOf(page(a), b)).toBe('direct');
   });
 
-  it('are taken where the server does not know the peer, and the server where it does', () => {
+  it('forwards through peers only when the server cannot reach the recipient', () => {
     const { clock, page, relay } = createLinked(
       ['a', 'b', 'c'],
       [
@@ -108,14 +108,14 @@ describe('signals through peers', () => {
     expect(relay.undelivered).toEqual([]);
   });
 
-  it('are sent in vain where no tab is linked, and no page fails for it', () => {
+  it('backs off without errors when there is no server and no linked tab', () => {
     const { clock, page } = createLinked(['a', 'b'], []);
     page('a').mesh.want('b', 'test');
     clock.advance(120_000);
     expect(stateOf(page('a'), 'b')).toBe('backoff');
   });
 
-  it('find another way when the one that they went is gone', () => {
+  it('finds another route when the previous one is gone', () => {
     const pairs = [
       ['a', 'b'],
       ['b', 'z'],
@@ -139,14 +139,14 @@ describe('signals through peers', () => {
     expect(stateOf(page('a'), 'z')).toBe('direct');
   });
 
-  it('make all links again, however they overtake each other, after any run of failures', () => {
+  it('restores all links after any sequence of failures, however signals are reordered', () => {
     const ids = ['a', 'b', 'c', 'd', 'e'];
     const failing = fc.array(fc.nat(30), { minLength: 1, maxLength: 12 });
     const delays = fc.array(fc.nat(1_500), { minLength: 1, maxLength: 9 });
     fc.assert(
       fc.property(failing, delays, (failures, delaysMs) => {
         const { clock, network, page } = createLinked(ids, allPairs(ids));
-        // The links of a stay, so that all remain joined.
+        // Spare a's links so that the mesh stays connected.
         const spared = network.connections.slice(0, 4).flatMap((end) => [end, end.far]);
         let drawn = 0;
         network.latencyMs = () => delaysMs[drawn++ % delaysMs.length] ?? 0;
@@ -166,12 +166,12 @@ describe('signals through peers', () => {
   });
 });
 
-/** A page that relays as a test says, whatever its own mesh would do. */
+/** Sends an arbitrary forwarding message from a page, bypassing its own forwarder. */
 function sendAs(page: Page, to: string, message: PassingMessage): void {
   page.mesh.send(to, 'control', encodePassing(message));
 }
 
-describe('whoever passes signals on', () => {
+describe('SignalForwarder', () => {
   const pass = (from: string, to: string, id: string, data: unknown, generation = 9): PassingMessage => ({
     kind: 'pass',
     id,
@@ -182,7 +182,7 @@ describe('whoever passes signals on', () => {
     data,
   });
 
-  it('passes nothing on twice', () => {
+  it('does not forward duplicates', () => {
     const { clock, network, page } = createLinked(
       ['a', 'b', 'c'],
       [
@@ -195,11 +195,12 @@ describe('whoever passes signals on', () => {
     const before = sentBy();
     clock.run();
     expect(page('c').log.filter((line) => line.startsWith('violation'))).toEqual(['violation x bad-signal']);
-    // From a to b; from b to c; c's refusal by b to a, and back that x is not there: once for all copies.
+    // Six messages in total for all copies: a to b, b to c, c's refusal through b to a, and the route error
+    // for x on the way back.
     expect(sentBy() - before).toBe(6);
   });
 
-  it('can ask for so much, and is then told, and slowed down', () => {
+  it('throttles and notifies a neighbour that exceeds the forwarding rate limit', () => {
     const { clock, page } = createLinked(
       ['a', 'b', 'c'],
       [
@@ -225,15 +226,15 @@ describe('whoever passes signals on', () => {
   });
 
   it.each<[string, Uint8Array]>([
-    ['that is none', Uint8Array.of(0xc1, 0xdc)],
+    ['that cannot be decoded', Uint8Array.of(0xc1, 0xdc)],
     [
-      'of a kind to come',
+      'of an unknown kind',
       encodePassing({ kind: 'lost', from: 'x', to: 'y' }).map((byte) => (byte === 0x6c ? 0x6d : byte)),
     ],
-    ['of too many hops', encodePassing({ kind: 'find', id: '1', from: 'x', to: 'y', hops: HOPS_MAX })],
-    ['in the name of another', encodePassing({ kind: 'find', id: '1', from: 'x', to: 'y', hops: 0 })],
-    ['of no number', encodePassing({ ...pass('x', 'c', '1', null), generation: -1 } as PassingMessage)],
-  ])('is told of a message %s, and loses the link at the tenth', (_, frame) => {
+    ['with too many hops', encodePassing({ kind: 'find', id: '1', from: 'x', to: 'y', hops: HOPS_MAX })],
+    ['with a forged origin', encodePassing({ kind: 'find', id: '1', from: 'x', to: 'y', hops: 0 })],
+    ['with an invalid generation', encodePassing({ ...pass('x', 'c', '1', null), generation: -1 } as PassingMessage)],
+  ])('reports a message %s to its sender and closes the link at the tenth', (_, frame) => {
     const { clock, page } = createLinked(['a', 'b'], [['a', 'b']]);
     page('a').mesh.send('b', 'control', new Uint8Array(frame));
     clock.run();
@@ -245,7 +246,7 @@ describe('whoever passes signals on', () => {
     expect(page('b').log.at(-1)).toBe('down a lost');
   });
 
-  it('tells who has signaled badly, the way that it came', () => {
+  it('reports an invalid signal to its origin along the reverse route', () => {
     const { clock, page } = createLinked(
       ['a', 'b', 'c'],
       [
@@ -259,7 +260,7 @@ describe('whoever passes signals on', () => {
     expect(page('a').log).toContain('accused c bad-signal');
   });
 
-  it('can not end a link on which the peer itself speaks', () => {
+  it('ignores forwarded signals from a peer whose direct link is responsive', () => {
     const { clock, page } = createLinked(['a', 'b', 'e'], allPairs(['a', 'b', 'e']));
     clock.advance(20_000);
     sendAs(page('e'), 'b', pass('a', 'b', '1', { kind: 'offer', session: 'forged', sdp: 'v=0' }));
@@ -269,9 +270,9 @@ describe('whoever passes signals on', () => {
     expect(stateOf(page('a'), 'b')).toBe('direct');
   });
 
-  it('can drop what it is given, and the next call goes another way', () => {
+  it('uses another route for the next attempt when a forwarder drops signals', () => {
     const nodes = relays({ a: ['h', 'p'], p: ['a', 'z'], z: ['h', 'p'] });
-    // Answers whoever looks for a way, and loses what is sent on it.
+    // h replies to every route request and drops the signals sent to it.
     nodes.hostile.set('h', (from, message) => {
       if (message.kind === 'find') nodes.send('h', from, { kind: 'found', id: message.id, to: message.to });
     });
@@ -281,7 +282,7 @@ describe('whoever passes signals on', () => {
     expect(nodes.heard).toEqual(['z: second of a']);
   });
 
-  it('is told where there is no way any more, and the sender looks for another', () => {
+  it('discovers a new route after a route error', () => {
     const nodes = relays({ a: ['p'], p: ['a', 'z'], z: ['p', 'q'], q: ['z'] });
     nodes.call('a', 'z', 'first');
     nodes.links['p'] = ['a', 'q'];
@@ -292,7 +293,7 @@ describe('whoever passes signals on', () => {
   });
 });
 
-/** Relays joined as `links` says; messages arrive at once, in order. */
+/** Creates forwarders connected as in `links`. Messages arrive immediately and in order. */
 function relays(links: Record<string, string[]>) {
   const heard: string[] = [];
   const queue: (() => void)[] = [];

@@ -4,19 +4,24 @@ import { decodePassing, encodePassing, HOPS_MAX, type PassingMessage } from './p
 import { PeerBudgets } from './peer-budgets.js';
 import { Routes } from './routes.js';
 
-/** A bound on what one neighbour may have this tab pass on: some dozens of links being set up, say. */
+/**
+ * Rate limits on what one neighbour can ask this tab to forward. They allow a few dozen links to be set up at
+ * once.
+ */
 const RELAY_LIMITS = {
   messagesMax: 500,
   bytesMax: 1024 * 1024,
   messagesPerSecond: 100,
   bytesPerSecond: 128 * 1024,
 } as const;
-/** Signals that wait for a way to one peer: an offer and its candidates. */
+/** Maximum number of signals (an offer and its candidates) queued for one peer during route discovery. */
 const WAITING_MAX = 64;
 const WAITING_PEERS_MAX = 64;
-/** A way that has not been found by then is not there; whoever signals does it again, later. */
+/** The route discovery timeout. After it, the caller has to send its signals again. */
 const FIND_TIMEOUT_MS = 4_000;
-/** Remembered so that nothing is passed on twice; the oldest are forgotten first. */
+/**
+ * Limits on the message ids that are remembered to avoid forwarding duplicates. The oldest are evicted first.
+ */
 const FINDS_MAX = 512;
 const PASSED_MAX = 4_096;
 
@@ -27,30 +32,34 @@ type Search = { readonly sinceMs: number; readonly signals: WaitingSignal[] };
 
 export type PassingContext = {
   readonly self: string;
-  /** Names this page, so that no other's messages have the ids of its own. */
+  /** This page's session id, which makes its message ids unique. */
   readonly session: string;
   readonly now: () => number;
-  /** Peers that were just heard on an open link. */
+  /** Returns the peers whose links are up and responsive. */
   readonly neighbours: () => readonly string[];
   readonly send: (neighbour: string, frame: Uint8Array<ArrayBuffer>) => void;
-  /** A signal for this tab, by way of `neighbour`. Nobody vouches for `from` but the tabs on the way. */
+  /**
+   * Called with a signal for this tab that arrived through `neighbour`. `from` is not authenticated; any
+   * forwarding tab could have forged it.
+   */
   readonly onSignal: (from: string, generation: number, data: unknown, neighbour: string) => void;
 };
 
 /**
- * Carries signals between tabs that have no link, by way of those that have: the way is found by asking all neighbours,
- * who ask theirs, and the answer comes back along it (as AODV finds its routes). It keeps no promise: what is lost on the
- * way is signaled again by the pair. Whoever passes it on can drop and forge; the README of this folder says what holds then.
+ * Forwards signals between unlinked tabs through tabs that are linked. As in AODV, a route is discovered by
+ * flooding a request, and the reply returns along the reverse path. Delivery is best-effort; `PeerConnector`
+ * retries lost signals. Forwarders can drop and forge signals; this folder's README explains what is still
+ * guaranteed.
  */
 export class SignalPassing {
   readonly #context: PassingContext;
   readonly #routes = new Routes();
   readonly #budgets = new PeerBudgets(RELAY_LIMITS);
-  /** Where each `find` came from; null: from here. */
+  /** Each route request seen, with the neighbour that it came from (null if it originated here). */
   readonly #finds = new Map<string, { readonly find: Find; readonly from: string | null }>();
   readonly #passed = new Set<string>();
   readonly #searches = new Map<string, Search>();
-  /** Peers that were called, and not heard since. */
+  /** Peers that have not replied since the last connection attempt started. */
   readonly #unanswered = new Set<string>();
   #made = 0;
 
@@ -58,7 +67,10 @@ export class SignalPassing {
     this.#context = context;
   }
 
-  /** Signals to a peer. `calls`: it begins something new, so that an earlier call which was not answered is given up. */
+  /**
+   * Sends a signal to a peer. If `isNewAttempt` is true and the previous attempt went unanswered, the route
+   * that it used is dropped.
+   */
   send(to: string, generation: number, data: unknown, calls: boolean): void {
     const { now } = this.#context;
     if (calls) this.#call(to);
@@ -70,17 +82,23 @@ export class SignalPassing {
     } else this.#find(to, { generation, data });
   }
 
-  /** This neighbour's way led to somebody else. The next signal goes another way, if one is known. */
+  /**
+   * Drops the route through `neighbour` because it led to an impostor. The next signal uses another route if
+   * one is known.
+   */
   avoid(to: string, neighbour: string): void {
     this.#routes.drop(to, neighbour);
   }
 
-  /** Takes such a frame of a neighbour. Answers with what is wrong with it, where something is. */
+  /**
+   * Handles a forwarding frame from a neighbour. Returns a violation if the frame is invalid or exceeds the
+   * rate limit.
+   */
   receive(neighbour: string, frame: Uint8Array): MeshViolation | null {
     if (!this.#budgets.spend(neighbour, this.#context.now(), frame.length))
       return new MeshViolation(
         'too-often',
-        'more to pass on than one neighbour may ask for; wait some seconds',
+        'too many signals to forward for one neighbour; wait a few seconds',
       );
     const message = decodePassing(frame);
     if (message instanceof MeshViolation) return message;
@@ -104,7 +122,7 @@ export class SignalPassing {
     forgetOldest(this.#unanswered, FINDS_MAX);
   }
 
-  /** The neighbour by which `to` is reached: itself, where there is a link. */
+  /** Returns the next hop towards `to`, which is `to` itself if it is linked. */
   #next(to: string): string | null {
     const neighbours = this.#context.neighbours();
     if (neighbours.includes(to)) return to;
@@ -148,7 +166,7 @@ export class SignalPassing {
       this.#remember(find, neighbour);
       if (from !== neighbour) this.#routes.add(from, neighbour, now());
     }
-    // Each neighbour that asks is answered, not the first alone: the asker learns of more than one way.
+    // Reply to every neighbour that asks, not just the first, so that the origin learns several routes.
     if (to === self || neighbours().includes(to)) this.#send(neighbour, { kind: 'found', id, to });
     else if (isNews && hops + 1 < HOPS_MAX) {
       const others = neighbours().filter((other) => other !== neighbour && other !== from);
@@ -165,7 +183,7 @@ export class SignalPassing {
     else this.#onWay(to);
   }
 
-  /** A way to `to` has been found: what waited for it goes. */
+  /** Sends the signals that were waiting for a route to `to`. */
   #onWay(to: string): void {
     const search = this.#searches.get(to);
     const next = this.#next(to);
@@ -206,10 +224,10 @@ export class SignalPassing {
     if (back !== null && back !== neighbour) this.#send(back, { kind: 'lost', from, to });
   }
 
-  /** On its first link, a signal must be in the name of the neighbour that sends it. */
+  /** Checks that a message on its first hop names the sending neighbour as its origin. */
   #wrongSender(neighbour: string, { from, hops }: Find | Pass): MeshViolation | null {
     if (hops > 0 || from === neighbour) return null;
-    return new MeshViolation('malformed', 'a passed-on signal in the name of another');
+    return new MeshViolation('malformed', 'a forwarded signal names another tab as its origin on its first hop');
   }
 
   #send(neighbour: string, message: PassingMessage): void {

@@ -1,26 +1,27 @@
 import type { SignalWay } from './types.js';
 
 /**
- * The way to call a peer: by the server, until that has led to somebody else; then by linked tabs, and by the server every
- * other time, since no tab may know a way and the server may have been wronged.
+ * Chooses the signaling route to a peer. It uses the server until that route leads to an impostor. After that
+ * it alternates between linked tabs and the server, because no tab may have a route and the server may not
+ * have been at fault.
  */
 export class SignalWays {
   #distrustsServer = false;
   #byTabs = false;
 
-  /** The way of the next call. */
+  /** Returns true if the next attempt should signal through linked tabs instead of the server. */
   next(): boolean {
     const byTabs = this.#byTabs;
     this.#byTabs = this.#distrustsServer && !byTabs;
     return byTabs;
   }
 
-  /** It has led to the peer. */
+  /** Records that the route led to the authenticated peer. */
   worked(way: SignalWay): void {
     if (way.by === 'server') this.#trust(true);
   }
 
-  /** It has led to somebody else. */
+  /** Records that the route led to an impostor. */
   failed(way: SignalWay): void {
     this.#trust(way.by !== 'server');
   }

@@ -16,8 +16,8 @@ const valid: readonly MeshSignal[] = [
   { kind: 'knock', session: 's' },
 ];
 
-describe('the signals of the mesh', () => {
-  it.each(valid)('are taken as they are: $kind', (signal) => {
+describe('signal parsing', () => {
+  it.each(valid)('accepts a valid $kind signal', (signal) => {
     expect(parseSignal(3, structuredClone(signal))).toEqual(signal);
   });
 
@@ -27,13 +27,13 @@ describe('the signals of the mesh', () => {
     ['no session', 1, { kind: 'knock' }],
     ['a huge description', 1, { kind: 'offer', session: 's', sdp: 'v'.repeat(40_000) }],
     ['a negative generation', -1, { kind: 'knock', session: 's' }],
-    ['a generation beyond the end of counters', 2 ** 48 + 1, { kind: 'knock', session: 's' }],
-    ['a generation that is no number', '1', { kind: 'knock', session: 's' }],
-  ])('are a violation with %s', (_what, generation, data) => {
+    ['a generation above the counter limit', 2 ** 48 + 1, { kind: 'knock', session: 's' }],
+    ['a non-numeric generation', '1', { kind: 'knock', session: 's' }],
+  ])('returns a violation for a signal with %s', (_what, generation, data) => {
     expect(parseSignal(generation, data)).toMatchObject({ code: 'bad-signal' });
   });
 
-  it('never throw, whatever arrives', () => {
+  it('never throws on arbitrary input', () => {
     fc.assert(
       fc.property(fc.anything(), fc.anything(), (generation, data) => {
         expect(parseSignal(generation, data)).toBeInstanceOf(MeshViolation);
@@ -41,7 +41,7 @@ describe('the signals of the mesh', () => {
     );
   });
 
-  it('leave out what simple-peer says about renegotiation', () => {
+  it("ignores simple-peer's renegotiation requests", () => {
     expect(parseConnectionSignal({ type: 'renegotiate', renegotiate: true })).toBe(null);
     expect(parseConnectionSignal({ type: 'answer', sdp: 'v=0' })).toEqual({ type: 'answer', sdp: 'v=0' });
   });

@@ -3,9 +3,9 @@ import * as v from 'valibot';
 import { MeshViolation } from '../framing/index.js';
 
 /*
- * The signals that two tabs send each other by the SignalPort. `session` names the page that speaks: it is drawn
- * anew whenever a page loads, so a tab that comes back under its node id is known at once. A connection is
- * named by its initiator's session and the generation that stands on the signal.
+ * The signaling messages that two tabs exchange through a `SignalPort`. `session` identifies the sending
+ * page. It is random for each page load, so a tab that returns with the same node id is recognised as
+ * restarted. A connection is identified by its initiator's session and the signal's generation.
  */
 const SESSION_LENGTH_MAX = 64;
 const SDP_LENGTH_MAX = 32 * 1024;
@@ -20,54 +20,63 @@ const candidate = v.object({
 });
 
 const schema = v.variant('kind', [
-  /** From the initiator: a new connection. */
+  /** Sent by the initiator to start a new connection. */
   v.object({ kind: v.literal('offer'), session, sdp }),
-  /** From the other side, to the page `initiatorSession`. */
+  /** The responder's reply, addressed to the page `initiatorSession`. */
   v.object({ kind: v.literal('answer'), session, initiatorSession: session, sdp }),
-  /** From either side. */
+  /** An ICE candidate, sent by either side. */
   v.object({ kind: v.literal('candidate'), session, initiatorSession: session, candidate }),
   /**
-   * From the side that is not the initiator: make an offer. The generation is that of the last offer it has
-   * seen, of the page `initiatorSession`; none: zero and null.
+   * Sent by the responder to ask for an offer. The generation and `initiatorSession` identify the last offer
+   * that it saw, or are zero and null if it has seen none.
    */
   v.object({ kind: v.literal('please'), session, initiatorSession: v.nullable(session) }),
-  /** From the initiator, whose last attempt failed: say please when you are there. Spares a connection in vain. */
+  /**
+   * Sent by the initiator after a failed attempt, to ask the peer to send `request-offer` if it is there.
+   * This avoids creating a connection for an absent peer.
+   */
   v.object({ kind: v.literal('knock'), session }),
 ]);
 
 /**
- * In the place of a signal: what the receiver last sent was refused. Not part of the union above, since tabs of every
- * version must take it for what it is, and answer it with nothing.
+ * Sent instead of a signal to report that the receiver's last signal was invalid. It is separate from the
+ * signal schema because tabs of every version must recognise it and not reply.
  */
 export const signalRefusal = { kind: 'refused', code: 'bad-signal' } as const;
 
-/** Whether it is a refusal, whatever else it says: it must not be refused in turn. */
+/**
+ * Returns true if the data is a signal refusal, ignoring its other fields. A refusal must never be refused in
+ * turn.
+ */
 export function isSignalRefusal(data: unknown): boolean {
   return typeof data === 'object' && data !== null && 'kind' in data && data.kind === signalRefusal.kind;
 }
 
 export type MeshSignal = v.InferOutput<typeof schema>;
 
-/** The part of a signal that simple-peer makes and takes. */
+/** The part of a signal that simple-peer produces and consumes. */
 export type ConnectionSignal =
   | { readonly type: 'offer' | 'answer'; readonly sdp: string }
   | { readonly type: 'candidate'; readonly candidate: v.InferOutput<typeof candidate> };
 
-/** Checks what came by way of the SignalPort. */
+/** Validates a signal received from a `SignalPort`. */
 export function parseSignal(generation: unknown, data: unknown): MeshSignal | MeshViolation {
   if (!v.is(CounterSchema, generation)) {
-    return new MeshViolation('bad-signal', 'the generation of a signal is a whole number from 0 on');
+    return new MeshViolation('bad-signal', "a signal's generation must be a non-negative integer");
   }
   const result = v.safeParse(schema, data, { abortEarly: true });
   if (result.success) return result.output;
   const issue = result.issues[0];
   return new MeshViolation(
     'bad-signal',
-    `a signal that is no mesh signal: ${v.getDotPath(issue) ?? ''} ${issue.message}`,
+    `invalid mesh signal: ${v.getDotPath(issue) ?? ''} ${issue.message}`,
   );
 }
 
-/** Checks what simple-peer wants to have signaled; it also asks for renegotiation, which a link never needs. */
+/**
+ * Validates a signal emitted by simple-peer. Returns null for anything else, such as renegotiation requests,
+ * which links never need.
+ */
 export function parseConnectionSignal(data: unknown): ConnectionSignal | null {
   const description = v.safeParse(v.object({ type: v.picklist(['offer', 'answer']), sdp }), data);
   if (description.success) return description.output;

@@ -1,39 +1,54 @@
 import type { Lane, MeshViolation, ViolationCode } from '../framing/index.js';
 
-/** Carries signals between tabs that have not met yet. Whoever implements it stamps `from` truthfully. */
+/**
+ * Carries signaling messages between tabs that are not linked yet. The implementation must set `from` to the
+ * true sender.
+ */
 export type SignalPort = {
   readonly self: string;
   send(to: string, generation: number, data: unknown): void;
   onSignal(handler: (from: string, generation: number, data: unknown) => void): void;
-  /** A signal could not be carried: the mesh then has it passed on by tabs that are linked. Absent where that never happens. */
+  /**
+   * Registers a handler for signals that could not be delivered; the mesh then forwards them through linked
+   * tabs. Absent if delivery cannot fail.
+   */
   onUndelivered?(handler: (to: string, generation: number, data: unknown) => void): void;
 };
 
 /**
- * `direct`, `turn` and `relayed` (through the signaling server) are open links, named by their path; `silent` is an open link from
- * which nothing has been heard for some seconds; `backoff` waits for the next attempt.
+ * The state of a link. `direct`, `turn` and `relayed` (through the signaling server) are open links, named
+ * after their path. `silent` is an open link that has received nothing for a few seconds. `backoff` is
+ * waiting for the next attempt.
  */
 export type LinkState = 'connecting' | 'direct' | 'turn' | 'relayed' | 'backoff' | 'silent' | 'closed';
 
 /**
- * `sent`: goes out at the end of this turn. `queued`: waits behind what the channel still holds. The others
- * mean that the frame is lost: `no-link`, `overflow` (the lane's queue is full), `too-large`.
+ * The result of sending a frame. `sent` means that it goes out at the end of this event loop turn, and
+ * `queued` that it waits behind buffered data. With `no-link`, `overflow` (the lane's queue is full) or
+ * `too-large`, the frame is dropped.
  */
 export type SendOutcome = 'sent' | 'queued' | 'no-link' | 'overflow' | 'too-large';
 
 /**
- * Why a link went down. `left` and `crashed` come from the peer's goodbye; a page that closes its connection
- * without a word, and one that comes back as a new page, have crashed as well. `lost`: the network failed, or
- * a side gave the link up. `released`: neither side wants it. `replaced`: a newer generation takes over.
+ * The reasons why a link goes down.
+ *
+ * - `left`, `crashed`: stated in the peer's `goodbye`. A page that closes without one, or reloads, also
+ *   counts as crashed.
+ * - `lost`: the network failed, or one side abandoned the link.
+ * - `released`: neither side wants the link.
+ * - `replaced`: a newer generation has taken over.
  */
 export const downReasons = ['left', 'crashed', 'lost', 'released', 'replaced'] as const;
 export type DownReason = (typeof downReasons)[number];
 
 /**
- * Why whoever is at the other end of a connection was not taken for the peer. `identity-mismatch`: the id is no hash of its
- * key. `proof-invalid`: what it sent is not signed by that key. `proof-replayed`: it is, for another link. `fingerprint-swapped`:
- * it is, and the signer sees other certificates than this tab: the encryption ends somewhere on the way. `proof-refused`: this
- * tab's own proof was not taken there.
+ * The reasons why a peer can fail authentication.
+ *
+ * - `identity-mismatch`: its id is not the hash of its key.
+ * - `proof-invalid`: its proof is not signed with that key.
+ * - `proof-replayed`: the proof was made for another link.
+ * - `fingerprint-swapped`: the signer sees different certificates, which indicates a man in the middle.
+ * - `proof-refused`: the peer rejected this tab's proof.
  */
 export const proofProblems = [
   'identity-mismatch',
@@ -49,15 +64,21 @@ export function isProofProblem(problem: LinkProblem | null): problem is ProofPro
   return all.includes(problem);
 }
 
-/** What the relay has done to a packet that was not believed. `late`: it came again, or after a later one. */
+/**
+ * Why a relayed packet failed verification. `late` means that it was a duplicate or arrived after a later
+ * packet.
+ */
 export type Tampering = 'changed' | 'late' | 'misdirected';
 
-/** By which way a peer's signals came: the signaling server, or the linked tab that passed them on last. */
+/**
+ * The route by which a peer's signals arrived: the signaling server, or the linked tab that forwarded them
+ * last.
+ */
 export type SignalWay = { readonly by: 'server' } | { readonly by: 'tab'; readonly tab: string };
 
 /**
- * Why the last attempt or link ended otherwise than on purpose. `proof-timeout`: the channels were open, and a proof did not come.
- * `other-version`: the page at the other end is of a version with which there is no link.
+ * Why the last connection attempt or link failed. `proof-timeout` means that the channels opened but no
+ * identity proof arrived. `other-version` means that the peer runs an incompatible version.
  */
 export type LinkProblem =
   | ProofProblem
@@ -72,75 +93,99 @@ export type LinkProblem =
 export type LinkInfo = {
   readonly state: LinkState;
   readonly generation: number;
-  /** Smoothed; null until the first answer. */
+  /** The smoothed round-trip time, or null until the first pong. */
   readonly roundTripMs: number | null;
   readonly problem: LinkProblem | null;
 };
 
 export type MeshListener = {
-  /** The frame has a buffer of its own, which may be transferred to a worker. */
+  /** Called for each incoming frame. The frame has its own buffer, which can be transferred to a worker. */
   onFrame?(peer: string, lane: Lane, frame: Uint8Array<ArrayBuffer>): void;
   onUp?(peer: string): void;
   onDown?(peer: string, reason: DownReason): void;
-  /** The link's state or round-trip time is another. */
+  /** Called when a link's state or round-trip time changes. */
   onChange?(peer: string): void;
-  /** The link stays up, and has left WebRTC for the relay, or the relay for WebRTC. Channels of `openChannel` don't follow it. */
+  /**
+   * Called when a link switches between WebRTC and the relay while staying up. Channels created with
+   * `openChannel` do not switch with it.
+   */
   onPath?(peer: string, isRelayed: boolean): void;
-  /** A packet of the peer came through the relay, and was not believed. The link goes on. */
+  /** Called when a relayed packet from the peer fails verification. The link stays up. */
   onTampered?(peer: string, tampering: Tampering): void;
-  /** The peer broke the rules: its frame or signal was dropped, and it was told; about signals, only so often. */
+  /**
+   * Called when the peer violates the link protocol. The frame or signal is dropped and the peer is notified;
+   * notifications about signals are rate-limited.
+   */
   onViolation?(peer: string, violation: MeshViolation): void;
-  /** The page that was reached as `peer` was not taken for it, so there is no link; `way`: how the signals to it came. */
+  /**
+   * Called when the page claiming to be `peer` fails authentication, so that no link is established. `route`
+   * is how its signals arrived.
+   */
   onUnproven?(peer: string, problem: ProofProblem, way: SignalWay): void;
-  /** The peer says that this tab broke the rules. */
+  /** Called when the peer reports that this tab violated the link protocol. */
   onAccused?(peer: string, code: ViolationCode): void;
 };
 
 /**
- * The links of this tab. It lives on the main thread, where the RTCPeerConnections have to be, and moves bytes;
- * nothing in it that matters for latency waits for a timer, because a hidden tab gets one a second.
+ * Manages this tab's links to other tabs and moves bytes over them. It runs on the main thread, which
+ * RTCPeerConnection requires. Nothing latency-sensitive waits for a timer, because hidden tabs get only one
+ * timer callback per second.
  */
 export type Mesh = {
-  /** Asks for a link, in the name of an owner. Kept up, and created again for ever, until all owners release it. */
+  /**
+   * Requests a link on behalf of `owner`. The mesh keeps it up, reconnecting indefinitely, until all owners
+   * release it.
+   */
   want(peer: string, owner: string): void;
-  /** Takes the owner's wish back. The link closes once neither this tab nor the peer has an owner for it. */
+  /** Withdraws the owner's request. The link closes once it has no owner on either side. */
   release(peer: string, owner: string): void;
   /**
-   * Sends one whole frame of at most `FRAME_BYTES_MAX` bytes; the caller must not change it afterwards. Frames
-   * sent in one turn share messages. Never throws: a frame that can't go is an outcome.
+   * Sends one frame of at most `MAX_FRAME_BYTES`, which the caller must not modify afterwards. Frames sent in
+   * the same event loop turn are batched. Never throws; failures are reported in the return value.
    */
   send(peer: string, lane: Lane, frame: Uint8Array): SendOutcome;
   /**
-   * Opens one more data channel to a linked peer, whose page opens the other end under the same number. It ends with the link. Nobody looks at
-   * what comes over it but who gets it. Null where there is no link, or links have none.
+   * Opens an extra data channel to a linked peer, which must open its end with the same id. The channel
+   * closes with the link, and the mesh does not inspect its traffic. Returns null if there is no link or it
+   * does not support extra channels.
    */
   openChannel(peer: string, id: number): RTCDataChannel | null;
   links(): ReadonlyMap<string, LinkInfo>;
-  /** Adds a listener; the result takes it away again. */
+  /** Adds a listener and returns an unsubscribe function. */
   on(listener: MeshListener): () => void;
   /**
-   * Tells every peer at once and closes all links. After `leave` all owners are forgotten and the mesh is quiet
-   * until `want` is called anew; after `crash` they are kept for a page that comes back from the browser's cache.
+   * Notifies every peer immediately and closes all links. `leave` clears all owners, and the mesh stays idle
+   * until `want` is called again. `crash` keeps the owners in case the page returns from the back/forward
+   * cache.
    */
   goodbye(kind: 'crash' | 'leave'): void;
-  /** Ends the mesh: no goodbye, no timers, no listeners. */
+  /** Shuts the mesh down without notifying peers, cancelling its timers and removing its listeners. */
   close(): void;
 };
 
-/** A mesh whose links all take the same kind of path: WebRTC, or the relay. */
+/** A mesh whose links all use the same transport, either WebRTC or the relay. */
 export type PathMesh = Mesh & {
   stateOf(peer: string): LinkState;
-  /** Ends the link to a peer, and tells it the reason. Whoever wants it gets a new one. */
+  /** Ends the link to a peer and sends it the reason. If the link is still wanted, it is re-established. */
   drop(peer: string, reason: DownReason): void;
-  /** The peer has broken a rule of what goes over the link: it is told, as of the link's own. False where there is no link. */
+  /**
+   * Handles a violation that a higher layer found in the peer's frames as if the link had found it. Returns
+   * false if there is no link.
+   */
   violated(peer: string, violation: MeshViolation): boolean;
 };
 
-/** Time, injected so that tests can hold it. `soon` runs at the end of the current turn. */
+/**
+ * Clocks and timers, injected so that tests can control time. `soon` runs a callback at the end of the
+ * current event loop turn.
+ */
 export type Scheduler = {
-  /** Ms since some fixed moment; never goes back. */
+  /** Returns monotonic time in ms since an arbitrary origin. */
   now(): number;
-  /** This machine's date, ms since 1970, whole; people may set it. */
+  /**
+   * Returns wall-clock time in whole ms since the Unix epoch. It can jump if the user changes the system
+   * clock.
+   */
   dateMs(): number;
   after(delayMs: number, run: () => void): () => void;
   soon(run: () => void): void;

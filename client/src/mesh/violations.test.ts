@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createPair, createWorld, infoOf, stateOf } from './virtual-pages.js';
 
 describe('the mesh: violations', () => {
-  it('drops a malformed message, tells both sides, and goes on', () => {
+  it('drops a malformed message, reports it on both sides and keeps the link', () => {
     const { a, b, clock, network } = createPair();
     network.connections[1]?.receive('main', Uint8Array.of(77, 1, 2, 3, 4));
     clock.run();
@@ -15,7 +15,7 @@ describe('the mesh: violations', () => {
     expect(b.frames.length).toBe(1);
   });
 
-  it('closes the link at the tenth violation within ten seconds, and not at ten in a minute', () => {
+  it('closes the link after ten violations in ten seconds, but not after ten in a minute', () => {
     const { b, clock, network } = createPair();
     for (let count = 0; count < 10; count += 1) {
       network.connections[1]?.receive('main', 'text');
@@ -28,7 +28,7 @@ describe('the mesh: violations', () => {
     expect(infoOf(b, 'a')?.problem).toBe('too-many-violations');
   });
 
-  it('tells both sides of bad signals and of those from the wrong side, and nothing else happens', () => {
+  it('reports invalid or wrong-role signals on both sides and keeps the link', () => {
     const { a, b, clock, relay } = createPair();
     const bad = (from: string, to: string, data: unknown) => relay.deliver({ from, to, generation: 9, data });
     bad('a', 'b', 'nonsense');
@@ -48,9 +48,9 @@ describe('the mesh: violations', () => {
   it.each([
     ['malformed', 'nonsense', 1],
     ['oversized', { kind: 'offer', session: 's', sdp: 'v'.repeat(40_000) }, 1],
-    ['of a version to come', { kind: 'restart-ice', session: 's' }, 1],
-    ['of an impossible generation', { kind: 'knock', session: 's' }, -1],
-  ])('refuses a signal that is %s over the relay where there is no link', (_, data, generation) => {
+    ['from a future version', { kind: 'restart-ice', session: 's' }, 1],
+    ['of an invalid generation', { kind: 'knock', session: 's' }, -1],
+  ])('refuses a signal that is %s through the server when there is no link', (_, data, generation) => {
     const { clock, relay, open } = createWorld();
     const [a, b] = [open('a'), open('b')];
     relay.deliver({ from: 'a', to: 'b', generation, data });
@@ -58,7 +58,7 @@ describe('the mesh: violations', () => {
     expect([a.log, b.log]).toEqual([['accused b bad-signal'], ['violation a bad-signal']]);
   });
 
-  it('refuses garbage once a second, and a refusal never', () => {
+  it('sends at most one refusal per second and never refuses a refusal', () => {
     const { clock, relay, open } = createWorld();
     const [a, b] = [open('a'), open('b')];
     for (let count = 0; count < 100; count += 1)
@@ -74,7 +74,7 @@ describe('the mesh: violations', () => {
     expect(b.log.filter((line) => line.startsWith('violation'))).toHaveLength(101);
   });
 
-  it('lets in no more strangers than it has room for', () => {
+  it('rejects signals from unknown peers beyond the peer limit', () => {
     const { a, clock, relay } = createPair();
     for (let count = 0; count < 400; count += 1) {
       const please = { kind: 'please', session: `${count}`, initiatorSession: null };

@@ -5,8 +5,8 @@ import type { IdentityPort } from './identity.js';
 const KEY_BYTES = 32;
 
 /*
- * Identities for tests: a key is its id, so that pages can have names that a test reads. A signature says who signed what, and
- * holds for nothing else; that only tests make them in the name of others is the tests' own business.
+ * Fake identities for tests. A key is just the encoded id, so pages can have readable names. A signature is a
+ * hash of the key and the message: it matches only that pair, but a test can forge it.
  */
 
 export function virtualKeyOf(id: string): Uint8Array<ArrayBuffer> {
@@ -21,7 +21,7 @@ export function virtualSignature(key: Uint8Array, bytes: Uint8Array): Uint8Array
 
 let identities = 0;
 
-/** Answers in a turn of its own, given by `soon`. */
+/** Creates a fake `IdentityPort` whose callbacks run asynchronously through `soon`. */
 export function virtualIdentity(id: string, soon: (run: () => void) => void, room = 'room'): IdentityPort {
   const publicKey = virtualKeyOf(id);
   identities += 1;

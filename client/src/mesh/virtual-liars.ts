@@ -8,14 +8,15 @@ import type { SignalPort } from './types.js';
 import { virtualKeyOf, virtualSignature } from './virtual-identity.js';
 import type { RelayedSignal, VirtualNetwork, VirtualRelay } from './virtual-network.js';
 
-/* What the tests of the mesh put where an honest page or server would be. */
+/* Malicious peers and servers for the mesh tests. */
 
-/** Changes a link message on its way; null keeps it back. */
+/** Modifies a link message in transit, or returns null to drop it. */
 type Passed = (said: LinkMessage) => LinkMessage | null;
 
 /**
- * Somebody at the server who ends the encryption between two pages: it answers the one in the other's place, and makes its
- * own offers to the other. What goes through its hands may be changed; null: dropped. It leaves everybody else alone.
+ * Simulates a man-in-the-middle attack by the signaling server on the link between two pages. The attacker
+ * answers one page's offer itself and sends its own offer to the other. `pass` can modify each link message
+ * or drop it by returning null. Other pages are unaffected.
  */
 export function interpose(
   { relay, network }: { readonly relay: VirtualRelay; readonly network: VirtualNetwork },
@@ -86,8 +87,8 @@ function withSdp(data: unknown, sdp: string): unknown {
 }
 
 /**
- * A linked tab, c, which says that it knows the way to b, and answers as b what it is given to pass on: with a key of its own.
- * To be linked to `page` before anything is passed on.
+ * A malicious linked tab, `c`, that advertises a route to `b` and then impersonates `b` using its own key. It
+ * must be linked to `page` before any signal is forwarded.
  */
 export class LyingNeighbour {
   readonly #puppet: Puppet;
@@ -107,7 +108,7 @@ export class LyingNeighbour {
     };
   }
 
-  /** Proves who it is, after its neighbour has said who that is. */
+  /** Authenticates to `page`. Call it after that page has sent its identity. */
   proveTo(page: string): void {
     this.#puppet.sayProof(this.#puppet.statement(page));
     this.#puppet.say({ type: 'hello', wanted: true });
@@ -115,7 +116,7 @@ export class LyingNeighbour {
 
   passSignal(to: string, generation: number, data: unknown): void {
     this.#passed += 1;
-    const id = `made up ${this.#passed}`;
+    const id = `forged ${this.#passed}`;
     const message = { kind: 'pass', id, from: 'b', to, hops: 1, generation, data } as const;
     this.#puppet.send('control', encodePassing(message));
   }
@@ -134,22 +135,24 @@ export class LyingNeighbour {
   }
 }
 
-/** A page that answers offers made to `id`, and then says on the link whatever a test lets it say. */
+/**
+ * A fake peer that answers offers addressed to `id` and then sends whatever link messages the test chooses.
+ */
 export class Puppet {
   readonly id: string;
   readonly heard: LinkMessage[] = [];
-  /** Frames of other lanes, and link messages that are none. */
+  /** Received frames from other lanes, and link frames that could not be decoded. */
   readonly other: { readonly lane: WireLane; readonly frame: Uint8Array }[] = [];
   nonce = new Uint8Array(32).fill(0xee);
   session = 'puppet';
-  /** Called for each of them. */
+  /** Called for each frame that is added to `otherFrames`. */
   onOther: (lane: WireLane, frame: Uint8Array) => void = () => undefined;
-  /** Links answered so far. */
+  /** The number of offers answered so far. */
   links = 0;
   #connection: Connection | null = null;
   readonly #network: VirtualNetwork;
   readonly #writer = new MessageWriter();
-  /** Called as soon as its channels are open. */
+  /** Called as soon as the data channels are open. */
   readonly #onReady: (puppet: Puppet) => void;
 
   constructor(network: VirtualNetwork, id: string, onReady: (puppet: Puppet) => void = () => undefined) {
@@ -158,7 +161,7 @@ export class Puppet {
     this.#onReady = onReady;
   }
 
-  /** Takes the place of `id` at the server; who knocks is asked in. */
+  /** Joins the signaling server as `id` and replies to every `probe` with `request-offer`. */
   join(relay: VirtualRelay): SignalPort {
     const port = relay.join(this.id);
     port.onSignal((from, generation, data) => {
@@ -170,7 +173,7 @@ export class Puppet {
     return port;
   }
 
-  /** Answers an offer, however it came. */
+  /** Answers an offer, regardless of the route by which it arrived. */
   answer(generation: number, data: unknown, send: (answer: unknown) => void): void {
     const signal = parseSignal(generation, data);
     if (signal instanceof MeshViolation || signal.kind !== 'offer') return;
@@ -219,12 +222,12 @@ export class Puppet {
     this.say({ type: 'identity', publicKey: key, nonce: this.nonce });
   }
 
-  /** The statement that an honest page would sign in its place. */
+  /** Returns the statement that a correct page would sign in this peer's position. */
   statement(verifier: string): LinkStatement {
     const identity = this.heard.find((message) => message.type === 'identity');
     const fingerprints = this.#connection?.fingerprints();
     if (identity === undefined || fingerprints === undefined || fingerprints === null)
-      throw new Error('the other side has not said who it is');
+      throw new Error('the other side has not sent its identity yet');
     const { publicKey: key, nonce } = identity;
     return {
       room: 'room',

@@ -5,13 +5,19 @@ import type { Fingerprints } from './fingerprint.js';
 import type { ConnectionSignal } from './signals.js';
 import type { LinkProblem, Scheduler, SignalPort } from './types.js';
 
-/* Virtual time, signals and connections for the tests of the mesh: nothing happens unless `run` or `advance` is called. */
+/*
+ * Virtual time, signaling and connections for the mesh tests. Nothing happens until `run` or `advance` is
+ * called.
+ */
 
-/** A browser that hears nothing of the other side any more says so after some seconds, and gives it up after a quarter of a minute. */
+/**
+ * A browser reports a silent peer as unreachable after a few seconds, and fails the connection after about 15
+ * seconds.
+ */
 const unreachableAfterMs = 5_000;
 const givenUpAfterMs = 16_000;
 
-/** The date on which virtual time begins: 1 September 2026, 9 o'clock UTC. */
+/** The date at which virtual time starts: 1 September 2026, 09:00 UTC. */
 const firstDateMs = 1_788_253_200_000;
 
 export class VirtualClock implements Scheduler {
@@ -35,17 +41,17 @@ export class VirtualClock implements Scheduler {
     this.#turns.push(run);
   }
 
-  /** Runs whatever needs no time. */
+  /** Runs all pending callbacks without advancing time. */
   run(): void {
     while (this.#turns.length > 0) for (const turn of this.#turns.splice(0)) turn();
   }
 
-  /** Lets time pass; with `asleep` no timer runs before all of it has. */
+  /** Advances time by `ms`. With `asleep`, timers fire only at the end, as they would in a suspended page. */
   advance(ms: number, asleep = false): void {
     this.advanceTo(this.#nowMs + ms, asleep);
   }
 
-  /** The same until this very moment: pieces of time don't add up to the last digit. */
+  /** Advances to an absolute time, which avoids the rounding errors of adding up intervals. */
   advanceTo(untilMs: number, asleep = false): void {
     if (asleep) this.#nowMs = untilMs;
     this.run();
@@ -72,27 +78,30 @@ export type RelayedSignal = {
 type Handler = Parameters<SignalPort['onSignal']>[0];
 type Undelivered = Parameters<NonNullable<SignalPort['onUndelivered']>>[0];
 
-/** Stands for the signaling server: passes signals to whoever is present under a name. */
+/**
+ * A fake signaling server that delivers each signal to the page currently registered under the recipient's
+ * id.
+ */
 export class VirtualRelay {
   readonly #clock: VirtualClock;
   readonly #handlers = new Map<string, Handler>();
-  /** The server has gone: it carries nothing. */
+  /** When true, the server is down and delivers nothing. */
   gone = false;
-  /** Members that have lost their connection to it. */
+  /** Members that have lost their connection to the server. */
   readonly cutOff = new Set<string>();
-  /** All that was ever sent, and all that was handed back as undelivered. */
+  /** Every signal sent so far. `undelivered` lists those that were returned to their sender. */
   readonly sent: RelayedSignal[] = [];
   readonly undelivered: RelayedSignal[] = [];
-  /** How long a signal is on its way: those of different delays overtake each other. */
+  /** Returns a signal's delay. Different delays reorder signals. */
   delayMs: (signal: RelayedSignal) => number = () => 0;
-  /** How often each signal arrives: 0 loses it. */
+  /** Returns how many times a signal is delivered; 0 drops it. */
   copies: (signal: RelayedSignal) => number = () => 1;
 
   constructor(clock: VirtualClock) {
     this.#clock = clock;
   }
 
-  /** A page joins under the name; whichever page had it before gets nothing any more. */
+  /** Registers a page under this id, replacing any page that had it before. */
   join(self: string): SignalPort {
     let onUndelivered: Undelivered = () => undefined;
     return {
@@ -129,21 +138,24 @@ export class VirtualRelay {
   }
 }
 
-/** Connections that find each other by their session descriptions, as real ones do. */
+/**
+ * A fake WebRTC network. As with real connections, the two ends find each other through their session
+ * descriptions.
+ */
 export class VirtualNetwork {
   readonly clock: VirtualClock;
   readonly connections: VirtualConnection[] = [];
-  /** Connections stay in their set-up for ever. */
+  /** When true, connections never finish setting up. */
   stuck = false;
-  /** Bytes stay in the channels' buffers. */
+  /** When true, sent bytes stay in the channels' buffers. */
   held = false;
-  /** How long a message is on its way, drawn for each; a connection delivers in order all the same. */
+  /** Returns the latency of each message. A connection still delivers messages in order. */
   latencyMs: () => number = () => 0;
-  /** The browser has no connection left. */
+  /** When true, new connections fail as if the browser's connection limit had been reached. */
   exhausted = false;
-  /** Descriptions name no certificate, or two. */
+  /** When true, session descriptions do not contain exactly one certificate fingerprint. */
   ambiguous = false;
-  /** Whether packets find no way from one page to the other, for now or for good. */
+  /** Returns true if packets cannot travel between the two pages. */
   isCut: (one: string, other: string) => boolean = () => false;
 
   constructor(clock: VirtualClock) {
@@ -152,7 +164,7 @@ export class VirtualNetwork {
 
   readonly connect: ConnectionFactory = ({ initiator }, events) => this.open(initiator, events);
 
-  /** `owner`: whose end it is, where that matters. */
+  /** Creates one end of a connection. `owner` is the page that it belongs to, which `isCut` needs. */
   open(initiator: boolean, events: ConnectionEvents, owner = ''): VirtualConnection {
     const connection = new VirtualConnection(this, this.connections.length, events, owner);
     this.connections.push(connection);
@@ -165,7 +177,7 @@ export class VirtualNetwork {
     return this.connections.filter(({ isLive }) => isLive);
   }
 
-  /** Sends all that the channels hold. */
+  /** Stops holding messages and sends everything that is buffered. */
   release(): void {
     this.held = false;
     for (const connection of this.live) connection.drain();
@@ -176,7 +188,7 @@ export class VirtualNetwork {
   }
 }
 
-/** One end of a connection; both ends once they have found each other. */
+/** One end of a fake WebRTC connection. */
 export class VirtualConnection implements Connection {
   readonly #network: VirtualNetwork;
   readonly #index: number;
@@ -187,9 +199,9 @@ export class VirtualConnection implements Connection {
   #phase: 'live' | 'ended' | 'destroyed' = 'live';
   byTurn = false;
   messagesSent = 0;
-  /** Candidates that were signaled to it. */
+  /** The ICE candidates that were signaled to this end. */
   readonly candidates: unknown[] = [];
-  /** When what was sent last arrives: a channel keeps the order. */
+  /** The arrival time of the last message sent, used to keep delivery in order. */
   #lastDueMs = 0;
 
   constructor(network: VirtualNetwork, index: number, events: ConnectionEvents, owner: string) {
@@ -199,7 +211,7 @@ export class VirtualConnection implements Connection {
     this.owner = owner;
   }
 
-  /** The other end, once they have found each other. */
+  /** The other end, or null until the two ends have found each other. */
   get far(): VirtualConnection | null {
     return this.#far;
   }
@@ -254,12 +266,15 @@ export class VirtualConnection implements Connection {
     else clock.after(waitMs, () => this.#far?.receive(channel, message));
   }
 
-  /** As if the other side had sent it. */
+  /** Delivers a message as if the other end had sent it. */
   receive(channel: ChannelName, message: unknown): void {
     this.#later(() => this.events.onMessage(channel, message));
   }
 
-  /** DTLS lets nobody else take the place of whom the description named. */
+  /**
+   * Returns the fingerprints of the actual two ends, since DTLS binds a connection to the certificate in the
+   * description.
+   */
   fingerprints(): Fingerprints | null {
     if (this.#far === null || this.#network.ambiguous) return null;
     return { local: this.#fingerprint(), remote: this.#far.#fingerprint() };
@@ -286,7 +301,7 @@ export class VirtualConnection implements Connection {
     this.#phase = 'destroyed';
   }
 
-  /** Its machine is gone without a word. The browser at the other side gives it up by itself. */
+  /** Simulates this end's machine disappearing without notice. The other end eventually times out. */
   vanish(): void {
     this.#phase = 'destroyed';
     this.#leaveFar();

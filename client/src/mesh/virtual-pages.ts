@@ -6,7 +6,7 @@ import { virtualIdentity } from './virtual-identity.js';
 import { Puppet } from './virtual-liars.js';
 import { VirtualClock, VirtualNetwork, VirtualRelay } from './virtual-network.js';
 
-/** One page with its mesh, and what the mesh reported. */
+/** A simulated page: its mesh and a record of the events that the mesh emitted. */
 export type Page = {
   readonly mesh: Mesh;
   readonly events: EventTarget;
@@ -14,7 +14,7 @@ export type Page = {
   readonly frames: { readonly peer: string; readonly lane: Lane; readonly frame: Uint8Array }[];
 };
 
-/** Pages on a virtual network, in virtual time. */
+/** Creates a virtual clock, signaling server and network on which tests can open pages. */
 export function createWorld() {
   const clock = new VirtualClock();
   const relay = new VirtualRelay(clock);
@@ -44,7 +44,7 @@ export function createWorld() {
   return { clock, relay, network, open };
 }
 
-/** Two pages with a link, `a` its initiator. */
+/** Creates two linked pages, with `a` as the initiator. */
 export function createPair() {
   const world = createWorld();
   const a = world.open('a');
@@ -55,7 +55,10 @@ export function createPair() {
   return { ...world, a, b };
 }
 
-/** Page a, and a puppet that answers as b; `checked` and `signed` count what a has had to work out. */
+/**
+ * Creates page `a` and a scripted peer that answers as `b`. `cryptoOps` counts the signatures that `a`
+ * creates and verifies.
+ */
 export function createPuppet(onReady?: (puppet: Puppet) => void) {
   const world = createWorld();
   const honest = virtualIdentity('a', (run) => world.clock.soon(run));

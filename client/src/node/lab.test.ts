@@ -5,7 +5,7 @@ import { type InputsOutcome, Lab, type LabOutcome, publicKeysMax, type WorkerEve
 import { virtualKeys } from './virtual-ports.js';
 import type { FromLab, LabRequest, ToLab } from './worker/messages.js';
 
-/** A worker that does nothing by itself. */
+/** A fake worker that only records the messages posted to it. */
 type IdleWorker = {
   readonly posted: ToLab[];
   readonly say: (message: FromLab) => void;
@@ -16,7 +16,7 @@ function idleWorker({ onMessage }: WorkerEvents): IdleWorker {
   return { posted: [], say: onMessage, isTerminated: false };
 }
 
-/** A lab whose workers do nothing by themselves, with the links that they ask for. */
+/** Creates a `NodeHandle` with fake workers and records the links that they request. */
 function idleLab(onCrash: (lab: Lab) => void = () => undefined, generation = 1) {
   const workers: IdleWorker[] = [];
   const wanted = new Set<string>();
@@ -60,7 +60,7 @@ function idleLab(onCrash: (lab: Lab) => void = () => undefined, generation = 1) 
   return { lab, worker, wanted, time };
 }
 
-describe('what is asked of the cluster', () => {
+describe('NodeHandle requests', () => {
   const operation = new Uint8Array(1);
   const ask = (lab: Lab): LabOutcome[] => {
     const outcomes: LabOutcome[] = [];
@@ -70,7 +70,7 @@ describe('what is asked of the cluster', () => {
   const asked = ({ posted }: IdleWorker): readonly LabRequest[] =>
     posted.flatMap((message) => (message.type === 'requests' ? message.requests : []));
 
-  test('beyond the bound is answered with busy at once, and never reaches the worker', () => {
+  test('rejects requests beyond the limit with busy and does not send them to the worker', () => {
     const { lab, worker, time } = idleLab();
     const answers = Array.from({ length: 4_096 }, () => ask(lab));
     const busy = { ok: false, error: 'busy' };
@@ -84,7 +84,7 @@ describe('what is asked of the cluster', () => {
     const answer = { ok: true, result: operation } as const;
     worker().say({ type: 'answers', answers: [{ id: 1, answer }] });
     expect(answers[0]).toEqual([answer]);
-    // One was answered, so that one more may be asked.
+    // One request has completed, so one more is accepted.
     const next = ask(lab);
     time.run();
     expect(asked(worker())).toHaveLength(4_097);
@@ -92,7 +92,7 @@ describe('what is asked of the cluster', () => {
     expect([next, answers[0], answers[1]]).toEqual([['crashed'], [answer], ['crashed']]);
   });
 
-  test('ends with a crash, after the page has heard of that: who hears it may restart the lab, and ask again', () => {
+  test('fails pending requests after reporting a crash, so that a callback can restart the node and retry', () => {
     const order: string[] = [];
     const { lab, worker, time } = idleLab(() => order.push('crashed'));
     lab.request('r', 'read', operation, () => {
@@ -108,7 +108,7 @@ describe('what is asked of the cluster', () => {
   });
 });
 
-test('each life of a node is later than the one before, whatever the machine’s clock says', () => {
+test('increases the incarnation number on every restart and reload, regardless of the system clock', () => {
   const { lab, worker, time } = idleLab();
   time.advance(600_000);
   const lifeOf = ({ posted }: IdleWorker): number =>
@@ -118,11 +118,11 @@ test('each life of a node is later than the one before, whatever the machine’s
   lab.restart();
   const second = lifeOf(worker());
   expect(second).toBeGreaterThan(first);
-  // The page is loaded anew, with a clock that was set back by ten minutes.
+  // Reload the page with a clock that is ten minutes behind.
   expect(lifeOf(idleLab(undefined, 2).worker())).toBeGreaterThan(second);
 });
 
-test('a lab tells once that its disk is open, or that it will not be', () => {
+test('calls back once when the disk opens or the worker ends', () => {
   const { lab, worker } = idleLab();
   const told: string[] = [];
   lab.opened(() => told.push('first'));
@@ -136,7 +136,7 @@ test('a lab tells once that its disk is open, or that it will not be', () => {
   expect(told).toEqual(['first', 'second', 'third']);
 });
 
-describe("the recording of an instance's inputs", () => {
+describe('fetching recorded inputs', () => {
   const recording = { state: {}, events: [], end: {} };
 
   const ask = (lab: Lab, instance: string): InputsOutcome[] => {
@@ -145,7 +145,7 @@ describe("the recording of an instance's inputs", () => {
     return outcomes;
   };
 
-  test('is asked of the worker, and each answer goes to who asked', () => {
+  test('routes each reply from the worker to the matching caller', () => {
     const { lab, worker } = idleLab();
     const [first, second] = [ask(lab, 'server'), ask(lab, 'client')];
     const asked = worker().posted.filter((message) => message.type === 'inputs');
@@ -156,7 +156,7 @@ describe("the recording of an instance's inputs", () => {
     expect([first, second]).toEqual([[recording], [null]]);
   });
 
-  test('goes with a crash: who waits for it is told, and who asks later', () => {
+  test('fails pending and later requests with crashed after a crash', () => {
     const { lab } = idleLab();
     const asked = ask(lab, 'server');
     lab.crash('by button');
@@ -164,8 +164,8 @@ describe("the recording of an instance's inputs", () => {
   });
 });
 
-describe("the links that a lab's worker asks for", () => {
-  test('are taken back when it crashes, since it can no longer do so itself', () => {
+describe('links requested by the worker', () => {
+  test("releases the worker's links when it crashes", () => {
     const { lab, worker, wanted } = idleLab();
     worker().say({ type: 'wantLink', peer: 'p', owner: 'run1/server', wanted: true });
     worker().say({ type: 'wantLink', peer: 'p', owner: 'run1/detector', wanted: true });
@@ -177,7 +177,7 @@ describe("the links that a lab's worker asks for", () => {
     expect([...wanted]).toEqual([]);
   });
 
-  test('are those of the worker that lives: a former one asks in vain', () => {
+  test('ignores link requests from a previous worker', () => {
     const { lab, worker, wanted } = idleLab();
     const former = worker();
     lab.crash('by button');
@@ -199,9 +199,9 @@ const run = {
   salvage: null,
 };
 
-describe("others' public keys", () => {
+describe('the public key cache', () => {
   const key = new Uint8Array(32);
-  /** The nodes whose keys a worker knows, after all that it was told. */
+  /** Returns the nodes whose keys the worker holds after all messages posted to it. */
   const known = ({ posted }: IdleWorker): readonly string[] => {
     const nodes = new Set<string>();
     for (const message of posted) {
@@ -211,7 +211,7 @@ describe("others' public keys", () => {
     return [...nodes];
   };
 
-  test('are dropped with the tabs that the room forgets, never those of voters', () => {
+  test('drops the key of a forgotten tab unless it is a voter', () => {
     const { lab, worker } = idleLab();
     lab.run({ ...run, voters: ['n1', 'voter'] });
     for (const node of ['voter', 'guest']) lab.publicKey(node, key);
@@ -222,7 +222,7 @@ describe("others' public keys", () => {
     expect(known(worker())).toEqual(['voter']);
   });
 
-  test('of tabs that were made up leave room for a newcomer’s, and for those of voters and linked tabs', () => {
+  test('evicts unused keys when full and keeps those of voters and linked tabs', () => {
     const { lab, worker } = idleLab();
     lab.run({ ...run, voters: ['n1', 'voter'] });
     lab.peer('linked', true);
@@ -234,10 +234,10 @@ describe("others' public keys", () => {
   });
 });
 
-describe('how a node lies', () => {
+describe('Byzantine behaviour', () => {
   const spec = { strategies: ['silent'], plan: 1, club: ['n1'] } as const;
 
-  test('is told to every worker before the run begins, until it is taken back or the run is over', () => {
+  test('is sent to every new worker before the run starts, until it is cleared or the run ends', () => {
     const { lab, worker } = idleLab();
     lab.run(run);
     lab.lie('run1', spec);

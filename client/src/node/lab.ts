@@ -15,44 +15,52 @@ import { Watches } from './watches.js';
 import type { FromLab, LabRequest, LabRun, NodeFailure, OutFrame, ToLab } from './worker/messages.js';
 import type { TraceChunk } from './worker/trace-writer.js';
 
-/** Requests that may wait for an answer, as many as a host holds open; beyond, `busy`. */
+/**
+ * Maximum number of pending requests, which matches the runtime's limit. Further requests fail with `busy`.
+ */
 const requestsMax = 4_096;
-/** More restarts than any page has. */
+/** The range of incarnation numbers reserved for each page load. No page restarts its node this often. */
 const livesOfPage = 1_000_000;
-/** Public keys remembered. A room's roster has fewer tabs, and voters and linked tabs are fewer still. */
+/**
+ * Maximum number of cached public keys. This exceeds the size of a room's roster, and so the number of voters
+ * and linked tabs.
+ */
 export const publicKeysMax = 1_024;
 const busy = { ok: false, error: 'busy' } as const;
 
-/** The worker that a lab runs in. */
+/** The page's interface to the Web Worker that runs a node. */
 export type WorkerPort = {
-  /** The buffers in `transfer` move to the worker: the page can't use them any more. */
+  /** Posts a message to the worker. Objects in `transfer` are moved, so the page can no longer use them. */
   post(message: ToLab, transfer?: Transferable[]): void;
-  /** Ends it at once. */
+  /** Terminates the worker immediately. */
   terminate(): void;
 };
 
-/** A worker's events for its page; none comes before the call that started it has returned. */
+/** Callbacks for a worker's events. None is called before the call that started the worker has returned. */
 export type WorkerEvents = {
   onMessage(message: FromLab): void;
   onError(why: string): void;
 };
 
-/** `crashed`: this node's lab ended before the answer came. */
+/** The result of a request, or `crashed` if the node's worker ended before it replied. */
 export type LabOutcome = RequestAnswer | 'crashed';
-/** Null: the step was taken. */
+/** The result of a single step: null on success, otherwise the error. */
 export type StepOutcome = StepError | 'crashed' | null;
-/** Null: the instance does not run here. */
+/** The result of fetching an instance's recorded inputs. Null if the instance does not run on this node. */
 export type InputsOutcome = InputRecording | 'crashed' | null;
 
 export type LabListener = {
   onFrames(frames: readonly OutFrame[]): void;
-  /** `owner` is the run and instance that asks. */
+  /** Called when the node requests or releases a link. `owner` identifies the run and protocol instance. */
   onWantLink(peer: NodeId, owner: string, wanted: boolean): void;
-  /** The node has paused at the milestone that this run was to go on to. */
+  /** Called when the node has paused at the milestone that this run was asked to stop at. */
   onReached(run: RunId): void;
   onTrace(chunk: TraceChunk): void;
   onHeadlines(headlines: Extract<FromLab, { type: 'headlines' }>): void;
-  /** The worker is gone, or can't go on; the page stays to tell. */
+  /**
+   * Called when the worker has been terminated or has failed. The page keeps running and can report the
+   * crash.
+   */
   onCrash(why: string): void;
   onViolation(from: NodeId, code: WireErrorCode, why: string): void;
 };
@@ -62,20 +70,21 @@ export type LabOptions = {
   readonly room: string;
   readonly keys: StoredKeys;
   readonly fence: Extract<ToLab, { type: 'open' }>['fence'];
-  /** The node was here before, so its disk must be, too. */
+  /** True if the node has run before, in which case its disk must already exist. */
   readonly returning: boolean;
   readonly listener: LabListener;
   readonly createWorker: (events: WorkerEvents) => WorkerPort;
   readonly scheduler: Scheduler;
-  /** From 0 to 1, without 1. */
+  /** Returns a random number in [0, 1). */
   readonly random: () => number;
 };
 
 type WantLink = Extract<FromLab, { type: 'wantLink' }>;
 
 /**
- * The lab plane of this tab: a host in a Web Worker of its own. To crash it is to terminate the worker, as real as a
- * closed tab; to restart it is a new worker on the same disk. Where there is no worker, it answers at once: `crashed`.
+ * The page's handle on this tab's node, whose runtime lives in a Web Worker. Crashing the node terminates the
+ * worker, just as closing the tab would. Restarting it starts a new worker on the same disk. While there is
+ * no worker, requests fail immediately with `crashed`.
  */
 export class Lab {
   readonly #options: LabOptions;
@@ -83,21 +92,24 @@ export class Lab {
   readonly #publicKeys = new Map<NodeId, Uint8Array>();
   readonly #pending = new Map<number, (outcome: LabOutcome) => void>();
   readonly #recordingsAsked = new Map<number, (outcome: InputsOutcome) => void>();
-  /** The links that the worker asks for: it can't take them back once it has ended. */
+  /**
+   * The links that the worker has requested. They are released when it crashes, since it cannot do that
+   * itself.
+   */
   readonly #wishes = new Map<string, WantLink>();
   #worker: WorkerPort | null = null;
   #runs = new Map<RunId, LabRun>();
-  /** The document remembers a few runs, and these are of those. */
+  /** The runs that have ended. The set is bounded because the room document lists only a few runs. */
   readonly #ended = new Set<RunId>();
   readonly #steps = new Map<number, (outcome: StepOutcome) => void>();
-  /** What this tab's user watches in the stores of its runs. */
+  /** The watches that this tab's user has set on the stores of its runs. */
   readonly watches = new Watches();
   #pace = { pace: 1, paused: false };
   #isRead = false;
   #administrators: readonly NodeId[] | null = [];
   #membership: Extract<ToLab, { type: 'membership' }> | null = null;
   #pausesAt: { readonly run: RunId; readonly until: Until | null } | null = null;
-  /** How this node lies, by run; each new worker is told. */
+  /** This node's Byzantine behaviour in each run. It is sent to every new worker. */
   readonly #lies = new Map<RunId, LiarSpec>();
   #nextRequest = 1;
   #asked: LabRequest[] = [];
@@ -120,13 +132,16 @@ export class Lab {
     return this.#failure;
   }
 
-  /** Calls back as soon as the disk has been open, or the worker has ended. */
+  /** Calls `done` once the worker has opened its disk or has ended. */
   opened(done: () => void): void {
     if (this.#worker === null || this.#hasDisk) done();
     else this.#untilOpen.push(done);
   }
 
-  /** Takes part in a run, now and after each restart. A run under way changes its faults, and gets instances it lacks. */
+  /**
+   * Joins a run, now and after each restart. If the node is already in the run, updates its faults and starts
+   * any missing instances.
+   */
   run(run: LabRun): void {
     const current = this.#runs.get(run.run);
     this.#runs.set(run.run, run);
@@ -136,7 +151,7 @@ export class Lab {
     this.faults(run.run, run.faults);
   }
 
-  /** Takes part in no run but this one. */
+  /** Stops taking part in every run except the given one. */
   runOnly(run: RunId | null): void {
     for (const id of [...this.#runs.keys()]) {
       if (id === run) continue;
@@ -146,7 +161,7 @@ export class Lab {
     }
   }
 
-  /** A run is over for good: what this node's disk holds of it goes. */
+  /** Ends a run permanently and deletes its data from this node's disk. */
   end(run: RunId): void {
     this.#runs.delete(run);
     this.#lies.delete(run);
@@ -163,7 +178,10 @@ export class Lab {
     this.#post({ type: 'faults', run, faults });
   }
 
-  /** Makes this node lie in a run, now and after each restart, or tell the truth again. */
+  /**
+   * Sets this node's Byzantine behaviour in a run, now and after each restart. Null makes the node correct
+   * again.
+   */
   lie(run: RunId, spec: LiarSpec | null): void {
     if (spec === null) this.#lies.delete(run);
     else this.#lies.set(run, spec);
@@ -176,7 +194,7 @@ export class Lab {
     this.#post({ type: 'pace', pace, paused });
   }
 
-  /** Says who may ask this node for other voters or another leader; null: everybody. */
+  /** Sets which nodes may request a membership change or a leadership transfer. Null allows every node. */
   administeredBy(nodes: readonly NodeId[] | null): void {
     if (nodes?.join() === this.#administrators?.join()) return;
     this.#administrators = nodes;
@@ -189,14 +207,16 @@ export class Lab {
     this.#post(this.#membership);
   }
 
-  /** Lets the node pause by itself at this milestone, before it is told to go on; null calls it off. */
+  /**
+   * Makes the node pause itself at the given milestone; null cancels that. Call it before resuming the node.
+   */
   pauseAt(run: RunId, until: Until | null): void {
     if (this.#pausesAt?.run === run && this.#pausesAt.until?.milestone === until?.milestone) return;
     this.#pausesAt = { run, until };
     this.#post({ type: 'pauseAt', run, until });
   }
 
-  /** Lets one thing happen at the paused node. */
+  /** Executes a single step on the paused node. */
   step(run: RunId, step: LabStep, done: (outcome: StepOutcome) => void): void {
     if (this.#worker === null) return done('crashed');
     const id = this.#nextRequest++;
@@ -210,12 +230,15 @@ export class Lab {
     this.#post({ type: 'peer', peer, up });
   }
 
-  /** From now on frames to and from that peer go by the page. */
+  /** Detaches the worker's data channel to a peer. Frames to and from that peer then go through the page. */
   dropChannel(peer: NodeId): void {
     this.#worker?.post({ type: 'channel', peer, channel: null });
   }
 
-  /** Hands over a data channel to that peer's lab, right after it was made. False where there is no worker, or this browser can't. */
+  /**
+   * Transfers a newly created data channel to the worker, for direct traffic with the peer's node. Returns
+   * false if there is no worker or the browser cannot transfer channels.
+   */
   takeChannel(peer: NodeId, channel: RTCDataChannel): boolean {
     try {
       this.#worker?.post({ type: 'channel', peer, channel }, [channel]);
@@ -227,14 +250,14 @@ export class Lab {
     }
   }
 
-  /** A try to get a link that the lab has asked for has failed. */
+  /** Notifies the worker that an attempt to establish a link that it requested has failed. */
   linkFailed(peer: NodeId): void {
     this.#post({ type: 'linkFailed', peer });
   }
 
   /**
-   * A tab's public key, for checking what it signed. Anybody can make up tabs with keys of their own, so a new one takes the place of
-   * one that nothing depends on.
+   * Registers a tab's public key for verifying its signatures. Anyone can create tabs with new keys, so a
+   * full cache evicts a key that belongs to neither a voter nor a linked tab.
    */
   publicKey(node: NodeId, publicKey: Uint8Array): void {
     if (this.#publicKeys.has(node)) return;
@@ -247,7 +270,10 @@ export class Lab {
     this.#post({ type: 'publicKey', node, publicKey });
   }
 
-  /** The room has forgotten a tab. What a voter has signed still counts: certificates hold it. */
+  /**
+   * Drops the key of a tab that the room has forgotten. Voters' keys are kept, because certificates still
+   * contain their signatures.
+   */
   forgetKey(node: NodeId): void {
     if (this.#publicKeys.has(node) && !this.#votes(node)) this.#dropKey(node);
   }
@@ -265,7 +291,10 @@ export class Lab {
     this.#worker?.post({ type: 'frame', from, frame, isBulk }, [frame.buffer]);
   }
 
-  /** Whether somebody reads this node's trace as it comes; else it comes now and then. */
+  /**
+   * Sets whether this node's trace has a live reader. Without one, the worker sends the trace only
+   * occasionally.
+   */
   read(isRead: boolean): void {
     if (this.#isRead === isRead) return;
     this.#isRead = isRead;
@@ -276,7 +305,7 @@ export class Lab {
     this.#post({ type: 'keyframe' });
   }
 
-  /** Asks the cluster for something. */
+  /** Submits a write (`propose`) or a read to the cluster. */
   request(
     run: RunId,
     kind: 'propose' | 'read',
@@ -289,13 +318,16 @@ export class Lab {
     this.#asked.push({ id, run, kind, operation });
   }
 
-  /** Asks the cluster for other voters or another leader. */
+  /** Requests a membership change or a leadership transfer. */
   control(run: RunId, action: ControlAction, done: (outcome: LabOutcome) => void): void {
     const id = this.#expect(done);
     if (id !== null) this.#post({ type: 'control', id, run, action });
   }
 
-  /** The name under which an answer will come; null where `done` has been told that none will. */
+  /**
+   * Registers a callback and returns its request id. If the request cannot be accepted, calls `done` with the
+   * error and returns null.
+   */
   #expect(done: (outcome: LabOutcome) => void): number | null {
     const refusal = this.#worker === null ? 'crashed' : this.#pending.size >= requestsMax ? busy : null;
     if (refusal !== null) {
@@ -307,7 +339,7 @@ export class Lab {
     return id;
   }
 
-  /** Asks what happened to an instance, as far back as it is kept. */
+  /** Fetches a protocol instance's recorded inputs, as far back as they are retained. */
   inputs(run: RunId, instance: InstanceName, done: (outcome: InputsOutcome) => void): void {
     if (this.#worker === null) return done('crashed');
     const id = this.#nextRequest++;
@@ -315,7 +347,7 @@ export class Lab {
     this.#post({ type: 'inputs', id, run, instance });
   }
 
-  /** Ends the worker at once: nothing more is sent, and what was not durable is lost. */
+  /** Terminates the worker immediately. It sends nothing more, and any state that was not durable is lost. */
   crash(why: string): void {
     if (this.#worker === null) return;
     this.#worker.terminate();
@@ -328,18 +360,21 @@ export class Lab {
     });
     for (const wish of [...this.#wishes.values()]) this.#wantLink({ ...wish, wanted: false });
     this.#options.listener.onCrash(why);
-    // Last, since whoever hears it may restart the lab.
+    // Run the callbacks last, because they may restart the node.
     this.#tellOpened();
     for (const answer of waiting) answer('crashed');
     this.watches.loseAll();
   }
 
-  /** A new worker on the same disk: the protocol recovers. */
+  /** Starts a new worker on the same disk, from which the protocol recovers. */
   restart(): void {
     if (this.#worker === null) this.#spawn();
   }
 
-  /** Lives rise from page to page and from restart to restart, whatever the machine's clock says. */
+  /**
+   * Builds the worker's `open` message. The incarnation number increases on every reload and restart,
+   * independently of the system clock.
+   */
   #opening(): Extract<ToLab, { type: 'open' }> {
     const { self, room, keys, fence, returning, random } = this.#options;
     const mustExist = returning || this.#hasDisk;
@@ -349,7 +384,7 @@ export class Lab {
   }
 
   #spawn(): void {
-    // A former worker may still have something to say.
+    // Ignore late events from a previous worker.
     const worker = this.#options.createWorker({
       onMessage: (message) => {
         if (this.#worker === worker) this.#takeMessage(message);
@@ -368,7 +403,7 @@ export class Lab {
     for (const [node, publicKey] of this.#publicKeys) this.#post({ type: 'publicKey', node, publicKey });
     for (const peer of this.#peers) this.#post({ type: 'peer', peer, up: true });
     for (const run of this.#ended) this.#post({ type: 'end', run });
-    // Before the run begins: not a word of it must be honest by mistake.
+    // Send the Byzantine behaviour before the run starts, so that it applies to the very first message.
     for (const [run, spec] of this.#lies) this.#post({ type: 'lie', run, spec });
     for (const run of this.#runs.values()) this.#post({ type: 'run', run });
     if (this.#pausesAt !== null) this.#post({ type: 'pauseAt', ...this.#pausesAt });
@@ -383,7 +418,10 @@ export class Lab {
     this.#worker?.post(message);
   }
 
-  /** One message for all that was asked in a turn: many at once would each cost the worker a turn. */
+  /**
+   * Posts all requests from one event loop turn as one message. Separate messages would each cost the worker
+   * a turn.
+   */
   #postRequests(): void {
     if (this.#asked.length > 0) this.#post({ type: 'requests', requests: this.#asked });
     this.#asked = [];
@@ -423,7 +461,8 @@ export class Lab {
       case 'stepped':
         return takeOut(this.#steps, message.id)?.(message.error);
       case 'reached':
-        // The worker has paused itself. Record that, or `pace` would skip the command that resumes it as a duplicate.
+        // The worker has paused itself. Record that, or `setTimeScale` would skip the command that resumes it
+        // as a duplicate.
         this.pace(this.#pace.pace, true);
         return listener.onReached(message.run);
       case 'trace':

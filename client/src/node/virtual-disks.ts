@@ -3,22 +3,25 @@ import { DiskError } from '@quorate/shared/host';
 import { createMemoryDisk, type MemoryDiskOptions, type Platter } from '@quorate/shared/sim';
 import type { OpenDiskOptions, OpenedDisk } from './disk/index.js';
 
-/** One opening of a disk; the newest holds it. */
+/** One opening of a disk. Only the newest opening may write. */
 type Opening = { readonly platter: Platter; readonly generation: number };
 
-/** The disks that browsers keep of their nodes: they outlive the workers, and are fenced as those in IndexedDB are. */
+/**
+ * Simulates the disks that browsers keep for their nodes. The disks outlive workers and are fenced like those
+ * in IndexedDB.
+ */
 export class VirtualDisks {
   readonly #flushMs: () => number;
   readonly #newest = new Map<NodeId, Opening>();
 
-  /** `flushMs`: how long the next flush takes, in ms. */
+  /** `flushMs` returns the duration of the next flush, in ms. */
   constructor(flushMs: () => number = () => 0) {
     this.#flushMs = flushMs;
   }
 
   /**
-   * Opens a node's disk, or makes it; whoever had it open writes no more. `schedule` is the time of the worker that opens it: what is under
-   * way when that ends is lost.
+   * Opens or creates a node's disk and fences off the previous writer. `schedule` is the opening worker's
+   * scheduler, so pending writes are lost when that worker ends.
    */
   open(
     node: NodeId,
@@ -44,7 +47,7 @@ export class VirtualDisks {
     return this.#newest.has(node);
   }
 
-  /** Somebody clears the browser's storage. */
+  /** Simulates the user clearing the browser's storage. */
   lose(node: NodeId): void {
     this.#newest.delete(node);
   }
@@ -57,5 +60,5 @@ export class VirtualDisks {
 }
 
 function succeeded(): DiskError {
-  return new DiskError('succeeded', 'another tab has become this node: this one has to stop');
+  return new DiskError('succeeded', 'another tab has taken over this node, so this tab must stop');
 }

@@ -5,7 +5,7 @@ import { virtualSignature } from '../mesh/virtual-identity.js';
 import type { StoredKeys } from './keys/index.js';
 import type { Signatures, WorkerClock } from './worker/ports.js';
 
-/* Time and signatures of a lab's worker in virtual time. */
+/* A clock and signatures for a node worker that runs in virtual time. */
 
 export function virtualWorkerClock(scheduler: Scheduler): WorkerClock {
   return {
@@ -16,13 +16,16 @@ export function virtualWorkerClock(scheduler: Scheduler): WorkerClock {
   };
 }
 
-/** The keys of a name. The node's id is derived from them as from real ones. */
+/**
+ * Derives a deterministic fake key pair from a name. The node id is derived from it in the same way as from a
+ * real key.
+ */
 export function virtualKeys(name: string): StoredKeys {
   const key = sha256(new TextEncoder().encode(name)).slice();
   return { publicKey: key, privateKey: key };
 }
 
-/** An oracle, the same as that of the mesh. */
+/** Returns fake signing and verification, using the same scheme as the mesh's `virtualIdentity`. */
 export function virtualSignatures(scheduler: Pick<Scheduler, 'soon'>): Signatures {
   return {
     sign: ({ publicKey }, bytes, done) => scheduler.soon(() => done(virtualSignature(publicKey, bytes))),

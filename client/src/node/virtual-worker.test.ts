@@ -14,11 +14,11 @@ import type { LabRun } from './worker/messages.js';
 
 const transitMs = 2;
 
-/** Labs that are linked to each other, all in one run. */
+/** A cluster of fully connected nodes that all take part in one run. */
 class Wired {
   readonly time = new VirtualClock();
   readonly labs = new Map<NodeId, Lab>();
-  /** All that went from lab to lab, and when. */
+  /** Every message sent between nodes, with its time. */
   readonly messages: string[] = [];
   readonly crashes: string[] = [];
   readonly #random: () => number;
@@ -94,16 +94,16 @@ class Wired {
     this.#disks.lose(node);
   }
 
-  /** Lets time pass until it is so, a minute at most. */
+  /** Advances time until the condition holds, and fails after one minute. */
   until(isSo: () => boolean): void {
     const untilMs = this.time.now() + 60_000;
     while (!isSo()) {
-      if (this.time.now() > untilMs) expect.fail('it never came to it');
+      if (this.time.now() > untilMs) expect.fail('the condition did not hold within a minute');
       this.time.advance(10);
     }
   }
 
-  /** The leader, by what the nodes that live have told last. */
+  /** Waits for a leader and returns it, based on the latest role reported by each running node. */
   leader(): NodeId {
     const leading = (): NodeId | undefined => {
       const last = new Map<NodeId, string>();
@@ -126,7 +126,7 @@ class Wired {
       : outcome;
   }
 
-  /** The last entry that a node's store has applied. */
+  /** Returns the index of the last entry that a node's store has applied. */
   applied(node: NodeId): number {
     const events = this.#events.filter((event) => event.type === 'applied' && event.node === node);
     const last = events.at(-1);
@@ -151,8 +151,8 @@ const names = ['ada', 'ben', 'eve'] as const;
 const put = (value: number): Command => ({ op: 'put', path: '/x', value });
 const get: Command = { op: 'get', path: '/x' };
 
-describe('labs in virtual time', () => {
-  test('agree by Raft; when the leader crashes another leads, and it catches up from its disk', () => {
+describe('nodes in virtual time', () => {
+  test('elects a new Raft leader after a crash, and the old leader catches up after restarting', () => {
     const room = new Wired('raft', names);
     const first = room.leader();
     expect(room.ask(first, put(7))).toMatchObject({ ok: true });
@@ -166,7 +166,7 @@ describe('labs in virtual time', () => {
     expect(room.crashes).toEqual(['by button']);
   });
 
-  test('come back to what they had agreed on, though all crashed at once', () => {
+  test('recovers committed data after all nodes crash at once', () => {
     const room = new Wired('raft', names);
     expect(room.ask(room.leader(), put(7))).toMatchObject({ ok: true });
     for (const node of room.labs.keys()) room.crash(node);
@@ -174,13 +174,13 @@ describe('labs in virtual time', () => {
     expect(room.ask(room.leader(), get)).toMatchObject({ ok: true, value: 7 });
   });
 
-  test('sign and check as real ones do', () => {
+  test('signs and verifies messages so that PBFT commits a command', () => {
     const room = new Wired('pbft', [...names, 'mia']);
     const [node = ''] = room.labs.keys();
     expect(room.ask(node, put(7))).toMatchObject({ ok: true });
   });
 
-  test('send the same messages at the same times from the same seed', () => {
+  test('sends the same messages at the same times for the same seed', () => {
     const messages = (seed: number): readonly string[] => {
       const room = new Wired('raft', names, seed);
       const leader = room.leader();
@@ -196,8 +196,8 @@ describe('labs in virtual time', () => {
   });
 });
 
-describe('a node that comes back', () => {
-  test('without its disk, which it can write no more, is refused', () => {
+describe('restarting a node', () => {
+  test('crashes when its disk is removed and refuses to restart without it', () => {
     const room = new Wired('raft', names);
     const node = room.leader();
     room.loseDisk(node);
@@ -209,14 +209,14 @@ describe('a node that comes back', () => {
     expect(room.lab(node).alive).toBe(false);
   });
 
-  test('in another tab ends the one that was it before, which can’t come back', () => {
+  test('stops the old tab when another tab takes over the node, and the old tab cannot restart', () => {
     const room = new Wired('raft', names);
     const keys = virtualKeys(names[0]);
     const node = nodeIdOf(keys.publicKey);
     room.leader();
     const successor = room.open(node, { keys, fence: { generation: 2 }, returning: true });
     room.ask(node, put(7));
-    const why = 'another tab has become this node: this one has to stop';
+    const why = 'another tab has taken over this node, so this tab must stop';
     expect(room.crashes).toEqual([expect.stringContaining(why)]);
     room.restart(node);
     room.until(() => room.crashes.length === 2);
@@ -225,7 +225,7 @@ describe('a node that comes back', () => {
   });
 });
 
-test('nothing comes of a worker once it is terminated, and what it was writing is lost', () => {
+test('emits nothing from a terminated worker and loses its pending writes', () => {
   const time = new VirtualClock();
   const heard: string[] = [];
   const disks = new VirtualDisks(() => 5);

@@ -8,15 +8,18 @@ import { LabWorker } from './worker/lab-worker.js';
 import type { FromLab, ToLab } from './worker/messages.js';
 import * as registry from './worker/registry.js';
 
-/** Frames and trace are nearly all that is said, and nobody changes them: to copy them would take a tenth of the time. */
+/**
+ * Returns false for frames and traces. They make up nearly all traffic and are never modified, and copying
+ * them would take a tenth of the run time.
+ */
 function isCopied({ type }: FromLab | ToLab): boolean {
   return type !== 'frame' && type !== 'frames' && type !== 'trace';
 }
 
 /**
- * Starts a lab's worker in this process and in virtual time. Messages are copied, since threads share nothing, and arrive in turns of
- * their own. Once it is terminated nothing more comes of it; what was durable stays on its disk.
- * `encode`: how its trace is told.
+ * Starts a node worker in the current process, in virtual time. As with a real worker, messages are copied
+ * and delivered asynchronously. After termination it emits nothing, and durable writes remain on its disk.
+ * `encode` serializes its trace events.
  */
 export function startVirtualWorker(
   scheduler: Scheduler,
@@ -37,7 +40,7 @@ export function startVirtualWorker(
         tellPage(() => onError(cause instanceof Error ? cause.message : String(cause)));
       }
     });
-  /** The worker's own time, which ends with it. */
+  /** The worker's scheduler. Its callbacks stop running when the worker is terminated. */
   const time: Scheduler = {
     now: () => scheduler.now(),
     dateMs: () => scheduler.dateMs(),

@@ -8,7 +8,7 @@ function listener(): { readonly heard: (number | null)[]; readonly told: Told } 
   return { heard, told: (index) => heard.push(index) };
 }
 
-test('a watch is told once, of its own run, whether the event comes before its answer or after', () => {
+test('fires a watch once, for its own run only, whether the event arrives before or after registration', () => {
   const watches = new Watches();
   const [early, late] = [listener(), listener()];
   watches.take('run', fired(1, 5));
@@ -21,7 +21,7 @@ test('a watch is told once, of its own run, whether the event comes before its a
   expect([early.heard, late.heard]).toEqual([[5], [7]]);
 });
 
-test('what is lost is told so: with its session, with its run, or with the node', () => {
+test('reports a watch as lost when its session expires, its run ends or the node crashes', () => {
   const watches = new Watches();
   const all = ['a', 'b', 'c'].map((run) => {
     const { heard, told } = listener();

@@ -1,17 +1,22 @@
 import { forgetOldest, type Index, type Notice, type RunId } from '@quorate/shared/core';
 
-/** Events that may come before the answer by which their watch is known; beyond, the oldest is nobody's. */
+/**
+ * Maximum number of buffered events that arrived before their watch was registered. Beyond that, the oldest
+ * is dropped.
+ */
 const earlyMax = 1_024;
 
-/** Told once: the entry that fired the watch, or null where it is lost. */
+/**
+ * Called once, with the index of the log entry that triggered the watch, or with null if the watch was lost.
+ */
 export type Told = (index: Index | null) => void;
 
-/** The watches of this tab's user, until each has been told. */
+/** Holds the user's pending watches until each one fires or is lost. */
 export class Watches {
   readonly #open = new Map<RunId, Map<Index, Told>>();
   readonly #early = new Map<string, Index>();
 
-  /** `watch` is the entry that has set it. */
+  /** Registers a callback. `watch` is the index of the log entry that created the watch. */
   add(run: RunId, watch: Index, told: Told): void {
     const name = `${run} ${watch}`;
     const index = this.#early.get(name);
@@ -34,7 +39,10 @@ export class Watches {
     forgetOldest(this.#early, earlyMax);
   }
 
-  /** The client that had set a run's watches is no more, or the store has forgotten it. */
+  /**
+   * Reports all of a run's watches as lost, because the client that set them has stopped or its session has
+   * expired.
+   */
   lose(run: RunId): void {
     const open = this.#open.get(run);
     this.#open.delete(run);

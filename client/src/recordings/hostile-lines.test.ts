@@ -10,7 +10,7 @@ import { toShiViz } from './shiviz.js';
 
 const rounds = 80;
 
-/** All that a page does with a run before anybody presses anything. */
+/** Runs all the processing that a page does when it opens a recording. */
 function show(recorded: RecordedRun): void {
   const events = recorded.heard.filter(isTold);
   const quorate = new RecordedQuorate({ ...recorded, id: recorded.run, salvaged: null, events });
@@ -20,7 +20,7 @@ function show(recorded: RecordedRun): void {
 }
 
 it.each(['raft', 'gossip'])(
-  'whatever somebody has changed in a file, a line of it is refused or it can be shown: %s',
+  'a %s recording with a mutated line is either rejected as unreadable or displayed without errors',
   (protocol) => {
     const params = new URLSearchParams({ protocol, nodes: '4', seed: '5', steps: '100', until: '900' });
     const lines = toLines(playSeed(params).recorded).slice(0, 250);

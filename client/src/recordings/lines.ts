@@ -6,14 +6,23 @@ import type { RecordedRun } from './recorded-run.js';
 
 type Heard = RecordedRun['heard'][number];
 
-/** Rises when a page that reads the older form would show something wrong. Kinds of events that are new are passed over by older pages. */
+/**
+ * Version of the file format. Increase it when an older reader would display a new file incorrectly. New
+ * event types need no increase, because older readers skip them.
+ */
 const formatVersion = 1;
 
-/** As much as an hour of a class tells in slow motion, and more than a Stage keeps. */
+/**
+ * Maximum size of a recording. It covers an hour of a class in slow motion, which is more than the cluster
+ * view retains.
+ */
 export const linesMax = 200_000;
 export const bytesMax = 100_000_000;
 
-/** Why a file is no run that can be shown here. `line`: the first that is wrong, from 1 on. */
+/**
+ * The reason why a file cannot be opened as a recording. `line` is the 1-based number of the first invalid
+ * line.
+ */
 export type Unreadable =
   | { readonly is: 'too-large' }
   | { readonly is: 'no-recording' }
@@ -54,21 +63,21 @@ const HeaderSchema = v.object({
 });
 const PresenceSchema = v.object({ type: v.picklist(['gone', 'back']), node: name, wallMs: ms });
 
-/** The run as JSON Lines: what it was, then all that was heard of it. */
+/** Serialises a run as JSON Lines: a header, followed by one line per event. */
 export function toLines({ heard, ...run }: RecordedRun): readonly string[] {
   const header = { quorate: 'run', format: formatVersion, ...run };
   return [header, ...heard].map((each) => JSON.stringify(each));
 }
 
-/** Whether a file seems to hold such lines. */
+/** Whether a file appears to be a JSON Lines recording, judging by its first character. */
 export function isLines(source: string): boolean {
   return source.trimStart().startsWith('{');
 }
 
-/** A run that was read. `passedOver`: lines of kinds that only newer versions know. */
+/** A parsed recording. `skippedLines` counts the events whose types only a newer version supports. */
 export type ReadRun = { readonly recorded: RecordedRun; readonly passedOver: number };
 
-/** Reads such lines, each of which is checked. Throws `UnreadableError` for the first that is wrong. */
+/** Parses and validates a JSON Lines recording. Throws an `UnreadableRecordingError` at the first problem. */
 export function readLines(source: string): ReadRun {
   const lines = source.split('\n');
   if (lines.length > linesMax) throw new UnreadableError({ is: 'too-large' });
@@ -91,7 +100,7 @@ function readHeader(line: string): Omit<RecordedRun, 'heard'> {
   const { format, version } = any.output;
   if (format > formatVersion) throw new UnreadableError({ is: 'newer', version });
   const header = v.safeParse(HeaderSchema, value, { abortEarly: true });
-  if (!header.success) throw badLine(1, `its ${v.getDotPath(header.issues[0]) ?? 'form'} is wrong`);
+  if (!header.success) throw badLine(1, `its ${v.getDotPath(header.issues[0]) ?? 'header'} is invalid`);
   const protocol = findFacts(header.output.protocol);
   if (protocol === null && version !== quorateVersion) throw new UnreadableError({ is: 'newer', version });
   if (protocol === null) throw badLine(1, `there is no protocol ${header.output.protocol}`);
@@ -103,10 +112,10 @@ function readHeader(line: string): Omit<RecordedRun, 'heard'> {
   }
 }
 
-/** Null for a kind of event that only newer versions know. */
+/** Parses one event line. Returns null if its type is unknown to this version. */
 function readHeard(line: string, run: RunId, at: number): Heard | null {
   const value = parse(line);
-  if (value === undefined) throw badLine(at, 'it is no JSON');
+  if (value === undefined) throw badLine(at, 'it is not JSON');
   const presence = v.safeParse(PresenceSchema, value);
   if (presence.success) return presence.output;
   const read = readEvent(value);
@@ -119,7 +128,7 @@ function badLine(line: number, why: string): UnreadableError {
   return new UnreadableError({ is: 'bad-line', line, why });
 }
 
-/** Undefined where it is no JSON. */
+/** Parses a line as JSON, or returns undefined if it is not valid JSON. */
 function parse(line: string): unknown {
   try {
     return JSON.parse(line);

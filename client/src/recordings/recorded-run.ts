@@ -1,41 +1,47 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 
-/** A node was gone, or was there again: nobody can tell that of itself. */
+/**
+ * Records that a node went down or came back. An observer adds these events, because a node cannot report its
+ * own crash.
+ */
 export type Presence = { readonly type: 'gone' | 'back'; readonly node: NodeId; readonly wallMs: number };
 
-/** What went wrong, as whoever watched the run says. `atMs`: null where it is about the whole run. */
+/**
+ * A violated invariant or failed expectation in a recorded run. `atMs` is null if the failure concerns the
+ * whole run.
+ */
 export type Broken = {
-  /** Null where it is no rule, but what somebody had expected in a scenario. */
+  /** The name of the violated invariant, or null if a scenario's expectation failed. */
   readonly rule: string | null;
-  /** The rule, or the expectation, in English. */
+  /** An English description of the invariant or expectation. */
   readonly sentence: string;
   readonly why: string;
   readonly atMs: number | null;
 };
 
-/** A run that is over, with all that is to be known of it elsewhere. All its times are on one clock. */
+/** A finished run, with everything needed to display it elsewhere. All timestamps use the same clock. */
 export type RecordedRun = {
-  /** The version of Quorate that it ran in. */
+  /** The version of Quorate that produced the run. */
   readonly version: string;
   readonly run: RunId;
   readonly protocol: string;
-  /** As the protocol takes them. */
+  /** The protocol's parsed options. */
   readonly options: unknown;
-  /** Who votes, where the nodes themselves tell nothing else. */
+  /** The initial voters. Trace events can override them. */
   readonly voters: readonly NodeId[];
-  /** What people call the nodes. */
+  /** Display names, by node id. */
   readonly names: { readonly [node: NodeId]: string };
-  /** Words that somebody wrote, and that no screen is to show. */
+  /** User-submitted words that must be redacted on screen. */
   readonly hiddenWords: readonly string[];
   readonly broken: Broken | null;
-  /** Those that lied: their reports count for nothing. */
+  /** The Byzantine nodes, whose reports are ignored when checking invariants. */
   readonly liars: readonly NodeId[];
-  /** In the order in which it happened. */
+  /** All events, in chronological order. */
   readonly heard: readonly (TraceEvent | Presence)[];
 };
 
-/** Whether a node told this itself. */
+/** Whether an entry is a node's own trace event rather than a presence event. */
 export function isTold(heard: TraceEvent | Presence): heard is TraceEvent {
   return heard.type !== 'gone' && heard.type !== 'back';
 }

@@ -10,7 +10,10 @@ const seeds = ['raft', 'pbft', 'gossip'].map((protocol) => {
   return [protocol, { ...recorded, heard: recorded.heard.slice(0, 800) }] as const;
 });
 
-/** Lamport's definition: a node's events in their order, from each send to its delivery, and whatever follows from both. */
+/**
+ * Computes Lamport's happened-before relation directly, as the transitive closure of per-node order and
+ * send-to-delivery edges.
+ */
 function whatCameBefore(events: readonly Clocked[]): readonly ReadonlySet<Clocked>[] {
   const before = new Map<Clocked, Set<Clocked>>();
   const last = new Map<string, Clocked>();
@@ -27,7 +30,7 @@ function whatCameBefore(events: readonly Clocked[]): readonly ReadonlySet<Clocke
 }
 
 describe('vector clocks', () => {
-  it.each(seeds)('are less exactly where an event happened before another: %s', (_protocol, run) => {
+  it.each(seeds)('order two events exactly when one happened before the other: %s', (_protocol, run) => {
     const events = withClocks(run.heard);
     expect(events.length).toBeGreaterThan(100);
     const before = whatCameBefore(events);
@@ -37,9 +40,9 @@ describe('vector clocks', () => {
     expect(wrong).toEqual([]);
   });
 
-  it('are right though a clock is so far off that a message seems to come before it was sent', () => {
+  it('are unaffected by clock skew that makes a message appear to arrive before it was sent', () => {
     const [, run] = seeds[0] ?? [];
-    if (run === undefined) throw new Error('there is a seed');
+    if (run === undefined) throw new Error('expected a recorded run');
     const slow = run.heard.map((each) =>
       each.node === 'node1' ? { ...each, wallMs: each.wallMs + 5_000 } : each,
     );
@@ -54,9 +57,9 @@ describe('vector clocks', () => {
   });
 });
 
-describe('a log for ShiViz', () => {
+describe('ShiViz export', () => {
   it.each(seeds)(
-    'is read by the expression in its first line, with each host counting from 1: %s',
+    'matches the regular expression in its header, and numbers each host’s events from 1: %s',
     (_protocol, run) => {
       const names = { ...run.names, node1: 'Ada Lovelace', node2: 'Ada Lovelace' };
       const [parser = '', delimiter, ...lines] = toShiViz({ ...run, names });

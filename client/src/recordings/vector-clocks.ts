@@ -3,15 +3,18 @@ import { transcriptText } from '@quorate/shared/sim';
 import type { MessageId } from '@quorate/shared/trace';
 import { isTold, type RecordedRun } from './recorded-run.js';
 
-/** Of each node, how many events this one knows of: those that happened before it, and itself. */
+/**
+ * A vector clock: for each node, the number of its events that happened before this event, including the
+ * event itself.
+ */
 export type VectorClock = ReadonlyMap<NodeId, number>;
 
-/** An event in words, with its place in what happened before what. */
+/** An event with its description and vector clock. */
 export type Clocked = Happened & { readonly clock: VectorClock };
 
 type Happened = { readonly event: RecordedRun['heard'][number]; readonly text: string };
 
-/** What one node did, in its order, up to where it has been given clocks. */
+/** One node's events in order, with its current vector clock and the index of the next event to process. */
 type Line = {
   readonly node: NodeId;
   readonly happened: Happened[];
@@ -20,13 +23,16 @@ type Line = {
 };
 
 /**
- * What happened, with vector clocks: an event knows of another exactly if that happened before it. Whoever gets a message knows all that its sender knew;
- * of a message whose sending nobody told, nothing is known.
+ * Assigns vector clocks that capture the happened-before relation, and returns the events in causal order. A
+ * delivery merges the sender's clock, unless the matching send is missing from the trace.
  */
 export function withClocks(heard: RecordedRun['heard']): readonly Clocked[] {
   const lines = linesOf(heard);
   const sent = new Map<MessageId, VectorClock>();
-  /** Machines' clocks may be off by more than a message takes: then it seems to come before it was sent. */
+  /**
+   * Messages whose send event has not been processed yet. With clock skew, a delivery can have an earlier
+   * timestamp than its send.
+   */
   const unsent = new Set(heard.flatMap((each) => (each.type === 'sent' ? [each.message] : [])));
   const clocked: Clocked[] = [];
   for (let line = nextOf(lines, unsent); line !== null; line = nextOf(lines, unsent)) {
@@ -48,7 +54,7 @@ export function withClocks(heard: RecordedRun['heard']): readonly Clocked[] {
   return clocked;
 }
 
-/** Whole states, and what other events tell again, are no events of their own. */
+/** Groups events by node, and drops those without a transcript line, such as state snapshots. */
 function linesOf(heard: RecordedRun['heard']): readonly Line[] {
   const lines = new Map<NodeId, Line>();
   for (const each of heard) {
@@ -62,7 +68,10 @@ function linesOf(heard: RecordedRun['heard']): readonly Line[] {
   return [...lines.values()];
 }
 
-/** The line on which the earliest event stands that waits for no other; null once all have their clocks. */
+/**
+ * Returns the timeline whose next event is the earliest that is not waiting for a send, or null when all
+ * events are processed.
+ */
 function nextOf(lines: readonly Line[], unsent: ReadonlySet<MessageId>): Line | null {
   let first: { readonly line: Line; readonly waits: boolean; readonly atMs: number } | null = null;
   for (const line of lines) {
@@ -70,7 +79,7 @@ function nextOf(lines: readonly Line[], unsent: ReadonlySet<MessageId>): Line | 
     if (event === undefined) continue;
     const waits = event.type === 'delivered' && unsent.has(event.message);
     const atMs = event.wallMs;
-    // All wait for each other only in a file that somebody has changed.
+    // Every timeline can be waiting at once only if the file was edited.
     const isEarlier = first === null || (waits === first.waits ? atMs < first.atMs : first.waits);
     if (isEarlier) first = { line, waits, atMs };
   }

@@ -35,7 +35,10 @@ const id = 'a'.repeat(26);
 const life = new Uint8Array(16);
 const sdp = 'v=0\r\n'.repeat(30);
 
-/** Gives `read` so many inputs; answers how many it took. It must answer or throw what its boundary reports, and nothing else. */
+/**
+ * Calls `read` with many inputs and returns how many it accepted. `read` may throw only the errors that its
+ * boundary declares.
+ */
 function feed(read: (input: number) => boolean): number {
   let taken = 0;
   for (let input = 0; input < count; input++) if (read(input)) taken += 1;
@@ -53,8 +56,8 @@ function takes(read: () => unknown, refusals: readonly (new (...args: never[]) =
   }
 }
 
-describe('hostile bytes from another tab', () => {
-  test('messages of a link are read, or are a violation; at most one unfinished frame a lane is kept', () => {
+describe('malicious input from another tab', () => {
+  test('reads or rejects mutated data channel messages and buffers at most one incomplete frame per lane', () => {
     const random = seedRandom(1, 'framing');
     const reader = new FrameReader('main');
     const valid = [1, 300, 40_000].flatMap((length) => messagesOf(new Uint8Array(length)));
@@ -69,14 +72,14 @@ describe('hostile bytes from another tab', () => {
       );
     });
     expect(taken).toBeGreaterThan(0);
-    // After all that, a reader still reads.
+    // The reader still works afterwards.
     const before = frames;
     for (let i = 0; i < 4; i++)
       for (const bytes of messagesOf(Uint8Array.of(7))) reader.read(bytes, () => (frames += 1));
     expect(frames).toBeGreaterThan(before);
   });
 
-  test('messages of the lane link', () => {
+  test('decodes or rejects mutated link messages without throwing', () => {
     const random = seedRandom(2, 'link');
     const key = new Uint8Array(32);
     const valid = [
@@ -92,7 +95,7 @@ describe('hostile bytes from another tab', () => {
     });
   });
 
-  test('signals, and signals through others', () => {
+  test('parses or rejects mutated signals and forwarded signals without throwing', () => {
     const random = seedRandom(3, 'signals');
     const signals = [
       { kind: 'offer', session: 's', sdp },
@@ -118,7 +121,7 @@ describe('hostile bytes from another tab', () => {
     feed(() => takes(() => decodePassing(fuzzBytes(random, relayed, 1)), []));
   });
 
-  test('messages of the system plane, refusals among them, which are never refused', () => {
+  test('decodes or rejects mutated control messages and refusals with only the declared errors', () => {
     const random = seedRandom(4, 'system');
     const valid = [
       encodeSystem({ type: 'hello', document: null, tabs: [] }),
@@ -141,7 +144,7 @@ describe('hostile bytes from another tab', () => {
     expect(taken).toBeGreaterThan(0);
   });
 
-  test('events of the trace, one by one', () => {
+  test('validates mutated trace events without throwing', () => {
     const random = seedRandom(5, 'trace');
     const envelope = {
       node: id,
@@ -164,7 +167,7 @@ describe('hostile bytes from another tab', () => {
     feed((input) => readEvent(mutateValue(random, events[input % 4], events)).kind === 'event');
   });
 
-  test('versions of the room: no changed one is believed', { timeout: full ? 600_000 : 30_000 }, async () => {
+  test('never accepts a modified room document version', { timeout: full ? 600_000 : 30_000 }, async () => {
     const random = seedRandom(6, 'document');
     const { signed } = await open(await person());
     const parts = Object.keys(signed) as (keyof SignedDocument)[];
@@ -176,7 +179,7 @@ describe('hostile bytes from another tab', () => {
       const changed = { ...signed, [part]: bytes };
       if (Buffer.from(bytes).equals(Buffer.from(signed[part]))) continue;
       if (!takes(() => readVersion(changed, code), [ForgedError])) continue;
-      // Checking a signature takes a millisecond: some hundred of them.
+      // Verifying a signature takes a millisecond, so check only a few hundred.
       if (bytes.length !== 64 || verified > 200) continue;
       verified += 1;
       verifyVersion(readVersion(changed, code), verify, (holds) => {
@@ -192,18 +195,18 @@ describe('hostile bytes from another tab', () => {
   });
 });
 
-/** As `deflate` makes it, whatever its size. */
+/** Compresses bytes in the format of `deflate`, regardless of their size. */
 function deflated(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   const head = Buffer.from([1, 0, 0, 0, 0]);
   head.writeUInt32BE(bytes.length, 1);
   return Uint8Array.from(Buffer.concat([head, deflateRawSync(bytes)]));
 }
 
-describe('a hostile trace', () => {
+describe('a malicious trace', () => {
   const event = { type: 'role', node: id, life: 1, seq: 2, count: 3, run: 'r', instance: 'server' };
   const story = encodeValue([event]);
 
-  test('questions and answers', () => {
+  test('decodes or rejects mutated trace requests and responses without throwing', () => {
     const random = seedRandom(7, 'traces');
     const chunks = [[id, 1, 1, 5.5, deflated(story), null]];
     const valid = [
@@ -214,7 +217,7 @@ describe('a hostile trace', () => {
     feed(() => !(readTraceMessage(fuzzBytes(random, valid)) instanceof Error));
   });
 
-  test('chunks that do not inflate, or to nothing that is a list: whoever told them is named', () => {
+  test('reports the sending node for chunks that do not inflate to a list of events', () => {
     const random = seedRandom(8, 'chunks');
     const bad: string[] = [];
     const told: unknown[] = [];
@@ -239,8 +242,8 @@ describe('a hostile trace', () => {
     expect(told.slice(before)).toEqual([event]);
   });
 
-  test('few bytes that would inflate to gigabytes', () => {
-    // No block of it is the last: it goes on for as long as it is repeated.
+  test('rejects a decompression bomb', () => {
+    // None of its blocks is final, so it can be repeated to any length.
     const zeros = deflateRawSync(new Uint8Array(16 * 1024 * 1024), { finishFlush: constants.Z_FULL_FLUSH });
     const bomb = Buffer.concat([Uint8Array.of(1, 0, 0, 255, 255), ...Array<Uint8Array>(128).fill(zeros)]);
     expect(bomb.length).toBeLessThan(FRAME_BYTES_MAX);
@@ -248,13 +251,13 @@ describe('a hostile trace', () => {
   });
 });
 
-/** The messages that carry a frame on the lane of the protocol. */
+/** Returns the data channel messages that carry a frame on the protocol lane. */
 function messagesOf(frame: Uint8Array): Uint8Array<ArrayBuffer>[] {
   const writer = new MessageWriter();
   const messages: Uint8Array<ArrayBuffer>[] = [];
   for (let offset = 0; offset < frame.length; ) {
     const next = writer.put('protocol', frame, offset);
-    if (next === null) throw new RangeError('an empty message has room');
+    if (next === null) throw new RangeError('an empty message must have capacity');
     offset = next;
     messages.push(writer.takeMessage().slice());
   }

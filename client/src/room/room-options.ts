@@ -7,54 +7,65 @@ import type { KeptLies } from './orders/kept-lies.js';
 import type { TabRecord } from './tabs/roster.js';
 import type { Done } from './tools/done.js';
 
-/** The page that a room lives in: a browser's, or a virtual one. Whatever takes time answers by callback. */
+/**
+ * The page environment that a room depends on, in a browser or a simulation. Asynchronous operations use
+ * callbacks.
+ */
 export type PagePort = {
   readonly scheduler: Scheduler;
-  /** Ms since 1970, with fractions, alike for all tabs of a machine: what happened first there has the lower number. */
+  /**
+   * Returns fractional ms since the Unix epoch. The clock is shared by all tabs on a machine, so it orders
+   * their events.
+   */
   readonly wallMs: () => number;
-  /** From 0 up to, and not including, 1. */
+  /** Returns a random number in [0, 1). */
   readonly random: () => number;
-  /** Whether nobody sees this page. */
+  /** Returns true if the page is not visible. */
   readonly isHidden: () => boolean;
-  /** The page was hidden, or is seen again. */
+  /** Registers a listener for when the page is hidden or shown. */
   readonly onVisibility: (listener: () => void) => void;
   readonly verify: Verify;
 };
 
-/** What a tab keeps of its room on its own disk, to come back with. */
+/** The room state that a tab persists so that it can rejoin after a reload. */
 export type ToKeep = {
   readonly version: RoomVersion;
   readonly tabs: readonly TabRecord[];
-  /** The secret liars that it knows. */
+  /** The secret Byzantine nodes that this tab knows about. */
   readonly lies: KeptLies;
-  /** The answers that it knows. */
+  /** The poll answers that this tab knows about. */
   readonly answers: KeptAnswers;
 };
 
-/** All that a room is made from. */
+/** The dependencies and initial state of a `Room`. */
 export type RoomOptions = {
   readonly self: NodeId;
   readonly name: string;
   readonly code: string;
-  /** Null where the page only watches. */
+  /** Signs with this tab's key. Null if the page only observes. */
   readonly signer: Signer | null;
   readonly browser: string;
   readonly page: PagePort;
   readonly mesh: Mesh;
-  /** The version of the document that this tab kept on its disk, verified. */
+  /** The verified document version that this tab loaded from disk, if any. */
   readonly version: RoomVersion | null;
   readonly tabs: readonly TabRecord[];
-  /** The beginning of the host's id, from the link or what this tab kept; null: whoever tells first is trusted. */
+  /**
+   * A prefix of the host's id, from the invite link or from storage. If null, the first host seen is trusted.
+   */
   readonly hostKey: string | null;
-  /** Makes the lab's worker; null where the page only watches. */
+  /** Starts this tab's node worker. Null if the page only observes. */
   readonly createLab: ((listener: LabListener) => Lab) | null;
-  /** Takes up or gives up the connection to the signaling server. */
+  /** Connects to or disconnects from the signaling server. */
   readonly introduce: (wanted: boolean) => void;
   readonly lies: ToKeep['lies'];
   readonly answers: ToKeep['answers'];
   readonly save: (kept: ToKeep, done: Done) => void;
-  /** Up to so many tabs this one is linked to all; undefined: up to twelve. */
+  /** The largest room in which this tab links to every other tab. Defaults to 12. */
   readonly fullMeshMax: number | undefined;
-  /** The host has ended the room, or this tab was removed from it; `changedAtMs`: since when, by its signer's clock. */
+  /**
+   * Called when the host ends the room or this tab is removed. `changedAtMs` is the time of the change on the
+   * signer's clock.
+   */
   readonly onOver: (why: 'ended' | 'removed', changedAtMs: number) => void;
 };

@@ -28,49 +28,49 @@ import { logUnproven } from './tabs/unproven.js';
 import { type Done, logFailure } from './tools/done.js';
 import { TraceExchange } from './trace/trace-exchange.js';
 
-/** How often what this tab has heard is compared with a neighbour's, and links that nobody needs are let go. Real ms. */
+/** The interval, in real ms, for anti-entropy with a neighbour and for releasing unused links. */
 const digestEveryMs = 5_000;
 
 /**
- * This tab's place in its room. Its parts are made in the constructor, in the order in which they stand on each other; below stands
- * what each hears of the others: links, messages, versions of the document.
+ * This tab's membership of a room. The constructor creates the components in dependency order, and the
+ * methods route link events, messages and document versions between them.
  */
 export class Room {
   readonly self: NodeId;
   readonly page: PagePort;
-  /** The room's runs, faults and rights, signed by the host. */
+  /** The room's runs, faults and permissions, signed by the host. */
   readonly #document: SharedDocument;
-  /** The messages of the room, over all links there are. */
+  /** Sends and receives room messages over all links. */
   readonly #plane: SystemPlane;
-  /** The tabs that are here, and the links that this one wishes for. */
+  /** Tracks which tabs are present and which links this tab requests. */
   readonly links: RoomLinks;
-  /** Each tab's word of itself. */
+  /** The record that each tab publishes about itself. */
   readonly #presence: Presence;
-  /** Events that nodes tell of themselves. */
+  /** Exchanges the nodes' trace events. */
   readonly #trace: TraceExchange;
-  /** This tab's own node. */
+  /** Connects this tab's own node to the room. */
   readonly #lab: LabPlane;
-  /** Orders to other tabs, and theirs to this one. */
+  /** Sends and executes remote commands. */
   readonly #orders: Orders;
   readonly lies: Lies;
-  /** What people think, while somebody asks. */
+  /** Sends and collects poll answers. */
   readonly answers: Answers;
   #secrets: Pick<ToKeep, 'lies' | 'answers'>;
-  /** Finds out what was lost on the way. */
+  /** Detects and repairs lost updates. */
   readonly #antiEntropy: AntiEntropy;
-  /** Whether this tab does without the signaling server. */
+  /** Controls whether this tab is connected to the signaling server. */
   readonly #introductions: Introductions;
   readonly #unproven: ReturnType<typeof logUnproven>;
 
   readonly #options: RoomOptions;
   readonly #changed = new Listeners<[]>();
   readonly #flashed = new Listeners<[node: NodeId, serial: number]>();
-  /** Called when anything of `info()` or of the document is another. Answers with a function that ends it. */
+  /** Subscribes to changes in `info()` or the document. Returns an unsubscribe function. */
   readonly onChange = this.#changed.add;
   readonly onFlash = this.#flashed.add;
-  /** The run that this tab has chosen to look at; null: it looks at its own, or else at the first. */
+  /** The run selected for viewing. If null, the tab views its own run or the first one. */
   #picked: RunId | null = null;
-  /** Linked tabs that can't read what this one sends, since one of the two is older. */
+  /** Linked tabs that run another version and cannot read this tab's messages. */
   readonly #otherVersions = new Set<NodeId>();
   #wishesAreDue = false;
   #isOver = false;
@@ -109,7 +109,7 @@ export class Room {
       onRestart: () => {
         this.#lab.peers.restarted();
         this.#presence.write({ lab: this.run === null ? 'idle' : 'running' });
-        // At once, or a run that starts next would begin with this node shown as crashed.
+        // Broadcast now, or a run that starts next would show this node as crashed.
         this.#presence.tellOwnRecord();
       },
     });
@@ -151,7 +151,7 @@ export class Room {
         onTraceFrame: (from, frame) => this.#trace.receive(from, frame),
         onPeer: (peer, up, left) => this.#linkChanged(peer, up, left),
         onBadMessage: (from, { plane, code, message }) =>
-          console.warn(`${from} sent something bad (${plane}, ${code}), which was dropped: ${message}`),
+          console.warn(`Dropped an invalid message from ${from} (${plane}, ${code}): ${message}`),
         onRefused: (by, refusal) => this.#refused(by, refusal),
       },
       {
@@ -255,7 +255,7 @@ export class Room {
   #begin(): void {
     const { tabs, mesh, page } = this.#options;
     for (const tab of tabs) this.#learnKey(tab);
-    // It may have been closed before it could say that it had answered.
+    // The tab may have closed before it could announce that it had answered.
     this.#presence.write({
       left: false,
       lab: 'idle',
@@ -297,28 +297,28 @@ export class Room {
     return this.document?.host === this.self;
   }
 
-  /** Whether this tab may drive the lab: as host, as co-host, or since students may do everything. */
+  /** True if this tab may control the cluster, as host, co-host or a student with full permissions. */
   get mayDrive(): boolean {
     return this.lab !== null && labRefusal(this.#document.version, this.self) === null;
   }
 
-  /** Some tab that is linked, or would be, runs another version of Quorate. */
+  /** True if a linked tab, or one that failed to link, runs another version of Quorate. */
   get isMixed(): boolean {
     const links = [...this.#options.mesh.links().values()];
     return this.#otherVersions.size > 0 || links.some(({ problem }) => problem === 'other-version');
   }
 
-  /** The run that this tab takes part in; null where none is on, and where this tab is in no group. */
+  /** The run that this tab takes part in. Null if no run is active or the tab is in no group. */
   get run(): RunEntry | null {
     return runOf(this.document, this.self);
   }
 
-  /** The run that this tab looks at, and that its controls act on; null where none is on. */
+  /** The run that this tab is viewing and that its controls act on. Null if no run is active. */
   get runInView(): RunEntry | null {
     return runInView(this.document, this.self, this.#picked);
   }
 
-  /** From now on this tab looks at this run, while it is on; null: at its own, or else at the first. */
+  /** Selects the run to view while it is active. Null selects the tab's own run or the first one. */
   show(run: RunId | null): void {
     this.#picked = run;
     this.#trace.follow();
@@ -350,7 +350,7 @@ export class Room {
     };
   }
 
-  /** Whether a node can take part in a run: its tab is here, and its lab has not crashed. */
+  /** Returns true if a node can take part in a run: its tab is present and it has not crashed. */
   isUp(node: NodeId): boolean {
     const record = this.#presence.roster.get(node);
     return (
@@ -358,7 +358,7 @@ export class Room {
     );
   }
 
-  /** The server has told who is here. */
+  /** Applies the member list received from the signaling server. */
   setMembers(members: readonly Member[]): void {
     this.links.setMembers(members);
     this.#changed.emit();
@@ -370,12 +370,12 @@ export class Room {
     this.#changed.emit();
   }
 
-  /** Changes the room document: host and co-hosts sign by themselves, others ask one of them, where they may. */
+  /** Changes the room document. Hosts and co-hosts sign it; other permitted tabs ask one of them to. */
   change(change: Change, done: Done): void {
     this.#orders.change(change, done);
   }
 
-  /** Crashes or restarts a node's lab, or has it do something else, where this tab may. */
+  /** Sends a remote command, such as crash or restart, to a node if this tab is permitted to. */
   order(node: NodeId, action: OrderAction, done: Done): void {
     this.#orders.order(node, action, done);
   }
@@ -385,28 +385,28 @@ export class Room {
     this.#flashed.emit(this.self, serial);
   }
 
-  /** What every wall is to show, where this tab is host or co-host. */
+  /** Controls what every projector view shows. Effective only for the host and co-hosts. */
   get walls(): Pick<Presence, 'replay' | 'enlarge'> {
     return this.#presence;
   }
 
-  /** Says goodbye for good: not a crash, but a leave. */
+  /** Leaves the room permanently. Other tabs show this tab as having left rather than crashed. */
   leave(): void {
     this.#presence.write({ left: true });
     this.#presence.tellOwnRecord();
     this.lab?.crash(leftTheRoom);
     this.#plane.overlay.stop();
     this.#options.mesh.goodbye('leave');
-    // A wish for a link would wake it.
+    // Close the mesh, because a new link request would wake it up again.
     this.#options.mesh.close();
   }
 
-  /** Ends without a word: another tab is this node now, and speaks for it. */
+  /** Stops without notifying peers, because another tab has taken over this node. */
   halt(): void {
     this.#halted = true;
     this.#plane.overlay.stop();
     this.#options.mesh.close();
-    this.lab?.crash('another tab has become this node');
+    this.lab?.crash('another tab has taken over this node');
   }
 
   #linkChanged(peer: NodeId, isUp: boolean, hasLeft: boolean): void {
@@ -415,7 +415,7 @@ export class Room {
       // A removed tab learns from this document that it was removed.
       const document = this.#document.version?.signed ?? null;
       this.#plane.send(peer, { type: 'hello', document, tabs: this.#presence.told() });
-      // Neighbours tell theirs by themselves; this tab may have none to most of the others.
+      // Neighbours send their summaries unprompted, but most tabs may not be neighbours.
       if (this.#plane.peers.size === 1) this.#plane.spread({ type: 'wantSummaries' });
       this.links.linkUp(peer);
     } else {
@@ -423,7 +423,7 @@ export class Room {
       this.#orders.linkLost(peer);
       this.#document.forget(peer);
       this.#trace.linkLost(peer);
-      // The roster tells when to forget a tab. This one never sent its record, so it is not there.
+      // The roster normally triggers this cleanup, but this peer never sent a record.
       if (this.#presence.roster.get(peer) === undefined) this.#trace.forget(peer);
       if (hasLeft) this.#presence.left(peer);
     }
@@ -444,7 +444,7 @@ export class Room {
         break;
       case 'overlay':
       case 'told':
-        // The plane's own.
+        // Handled by the control plane itself.
         return;
       case 'digest':
         return this.#antiEntropy.compare(from, message);
@@ -454,7 +454,7 @@ export class Room {
         if (message.wantsBack) this.#antiEntropy.tellNews(from, false);
         break;
       case 'document':
-        // This came as news, which reaches all tabs without this one's help.
+        // This arrived by room broadcast, so it need not be broadcast again.
         if (this.#isKnown(from)) this.#document.offer(from, message.document, false);
         break;
       case 'tab':
@@ -483,7 +483,7 @@ export class Room {
     this.#changed.emit();
   }
 
-  /** A removed tab that asks for news may have missed the version that says so. */
+  /** Answers a removed tab's digest with the document, in case it missed its own removal. */
   #tellRemoved(node: NodeId, { type }: SystemMessage): void {
     const document = this.#document.version?.signed ?? null;
     if (type === 'digest') this.#plane.send(node, { type: 'news', document, tabs: [], wantsBack: false });
@@ -500,7 +500,7 @@ export class Room {
     return isRemoved(this.#document.version, node);
   }
 
-  /** Only known tabs have anything kept of them: a tab that passes on news could make up any number of others. */
+  /** Returns true for linked or rostered tabs. A forwarding tab could invent any number of others. */
   #isKnown(node: NodeId): boolean {
     return this.#plane.peers.has(node) || this.#presence.roster.get(node) !== undefined;
   }
@@ -520,7 +520,7 @@ export class Room {
     if (publicKey !== null) this.lab?.publicKey(id, publicKey);
   }
 
-  /** A version has come into force: keeps it and follows it. `mustTell`: it did not come to all alike. */
+  /** Persists and applies a new document version, and broadcasts it if `mustBroadcast` is set. */
   #adopt(version: RoomVersion, mustTell: boolean): void {
     this.#save();
     if (mustTell) this.#plane.spread({ type: 'document', document: version.signed });
@@ -549,7 +549,7 @@ export class Room {
     this.#options.onOver(isGone ? 'removed' : 'ended', document.changedAtMs);
   }
 
-  /** A step of the overlay may wish for several links; all that comes of it is seen at once. */
+  /** Batches link updates, because one overlay step may request several links. */
   #wishesSoon(): void {
     if (this.#wishesAreDue) return;
     this.#wishesAreDue = true;
@@ -564,14 +564,14 @@ export class Room {
     this.#introductions.updateConnection(isStopped, isTogether);
   }
 
-  /** Looks now and then for what was lost on the way, and repairs it. */
+  /** Runs periodically to detect and repair lost messages. */
   #repair(): void {
     this.links.update();
     this.#lookAtServer();
     this.#presence.lookAtPaths();
     this.#antiEntropy.askNeighbour();
     this.#trace.follow();
-    // In a large room one may have been lost, and a quiet cluster has nothing new to tell.
+    // In a large room a summary may have been lost, and an idle cluster sends no new ones.
     if (this.run !== null) this.#trace.repeatSummary();
     this.lies.tellReturned();
     this.answers.sendPending();

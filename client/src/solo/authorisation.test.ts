@@ -31,7 +31,7 @@ async function classWithOutsider(protocol: string, options: Json = {}) {
   return { lesson, run, voters, outsider: lesson.tab(count) };
 }
 
-describe('under Raft, a tab without a vote', () => {
+describe('a non-voting tab under Raft', () => {
   test('cannot crash the voters with a conflicting entry', async () => {
     const { lesson, run, voters, outsider } = await classWithOutsider('raft');
     const term = termOf(leaderOf(lesson, voters)) + 1;
@@ -42,7 +42,7 @@ describe('under Raft, a tab without a vote', () => {
     expect(voters.map(termOf)).toEqual([term - 1, term - 1, term - 1]);
   });
 
-  test('has no server rights left after losing its vote, and regains them with a new vote', async () => {
+  test('loses its server privileges when it is removed from the voters, and regains them when it is added again', async () => {
     const { lesson, run, voters, outsider } = await classWithOutsider('raft');
     const { quorate } = lesson.host;
     const former = nth(voters, 2);
@@ -61,7 +61,7 @@ describe('under Raft, a tab without a vote', () => {
     expect(await lesson.answer(outsider.quorate.submit(put))).toMatchObject({ ok: true });
   });
 
-  test('cannot commit a write in the name of the host', async () => {
+  test('cannot commit a write on behalf of the host', async () => {
     const { lesson, run, voters, outsider } = await classWithOutsider('raft');
     const leader = leaderOf(lesson, voters);
     const [prevLogTerm, prevLogIndex] = [termOf(leader), leader.quorate.status().lastIndex ?? 0];
@@ -93,7 +93,7 @@ test.each([
   ['pbft', {}, 'server', { type: 'commit', view: 0, sequence: 1, digest }],
   ['pbft', {}, 'client', { type: 'reply', view: 0, number: 1, tentative: false, results: [] }],
 ])(
-  '%s %j: a %s drops a server message from a tab without a vote',
+  '%s %j: a %s drops a server message from a non-voting tab',
   async (protocol, options, instance, body) => {
     const { lesson, run, outsider } = await classWithOutsider(protocol, options);
     const { host } = lesson;
@@ -149,7 +149,7 @@ test('a Raft newcomer catches up from a snapshot after all of the initial voters
   expect(nth(voters, 1).quorate.status().appliedIndex).toBeGreaterThan(12);
 });
 
-test.each(runnableProtocols('log'))('%s: a student cannot speak as the host', async (protocol) => {
+test.each(runnableProtocols('log'))('%s: a student cannot write to the host’s chat path', async (protocol) => {
   const { lesson, outsider } = await classWithOutsider(protocol);
   const forged = outsider.quorate.submit({ op: 'put', path: `/chat/${lesson.host.id}`, value: 'No exam' });
   await expect(lesson.answer(forged)).rejects.toMatchObject({ code: 'bad-command' });
@@ -181,7 +181,7 @@ test.each(['anti-entropy', 'gossip'])(
   },
 );
 
-test('a tab without a server cannot pause a run by claiming that it has reached its milestone', async () => {
+test('a non-voting tab cannot pause a run by falsely reporting that the step condition was reached', async () => {
   const { lesson, run, outsider } = await classWithOutsider('raft');
   const { host } = lesson;
   host.room.change({ kind: 'pause', run, paused: false, until: 'commit', committed: 1_000 }, (error) =>

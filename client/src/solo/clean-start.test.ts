@@ -33,7 +33,7 @@ async function expectWorkingRun(lesson: VirtualClass): Promise<void> {
   agreed(lesson, tabs);
 }
 
-test('a new run inherits no faults, crashes, pause, Byzantine behaviour, question, request or data', async () => {
+test('a new run inherits no faults, crashes, pause, Byzantine behaviour, poll, request or data', async () => {
   const lesson = virtualClass(4, 1);
   const { host, tabs } = lesson;
   const { quorate } = host;
@@ -57,7 +57,7 @@ test('a new run inherits no faults, crashes, pause, Byzantine behaviour, questio
   }
 });
 
-test('Start restarts crashed nodes that do not vote, and sees them running before the run begins', async () => {
+test('starting a run first restarts crashed nodes, including non-voters', async () => {
   const lesson = virtualClass(4, 2);
   const { host, tabs } = lesson;
   const voters = tabs.slice(0, 3).map(({ id }) => id);
@@ -69,7 +69,7 @@ test('Start restarts crashed nodes that do not vote, and sees them running befor
   expect(host.quorate.room().tabs.filter(({ lab }) => lab === 'crashed')).toEqual([]);
 });
 
-test('an unresponsive crashed tab that does not vote does not prevent Start', async () => {
+test('an unresponsive crashed non-voter does not prevent a run from starting', async () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   const lesson = virtualClass(4, 2);
   const { host, tabs } = lesson;

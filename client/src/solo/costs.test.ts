@@ -5,7 +5,7 @@ import { virtualClass } from './virtual-class.js';
 
 const signed: ReadonlySet<string> = new Set(['PrePrepare', 'Prepare', 'Request']);
 
-/** As the papers count: docs/costs.md. */
+/** The expected costs are counted as in the protocols' papers. See docs/costs.md. */
 test.each([
   ['raft', 'leader', { messages: 4, writes: 3, delays: 2 }],
   ['multi-paxos', 'leader', { messages: 4, delays: 2 }],
@@ -14,7 +14,7 @@ test.each([
   ['pbft', 'leader', { messages: 27, writes: 8, delays: 4 }],
   ['pbft', 'other', { messages: 28, writes: 8, delays: 5 }],
 ])(
-  'what a command of %s costs, asked at the %s, is what the paper says, heartbeats apart',
+  '%s: a command submitted at the %s node costs the messages, writes and delays given in the paper',
   async (protocol, where, cost) => {
     const lesson = virtualClass(protocol === 'pbft' ? 4 : 3, 5);
     const { host, tabs } = lesson;
@@ -35,12 +35,12 @@ test.each([
     const events = quorate.trace(traced).filter((event) => event.run === run);
     const count = (seen: typeof events) => costOf(seen, 10, quorate.nodeId(), where === 'other');
     expect(count(events)).toMatchObject(cost);
-    // In a browser, signing takes its time.
+    // Simulate the time that signing takes in a browser.
     const late = events.map((event) =>
       event.type === 'sent' && signed.has(event.info.kind) ? { ...event, atMs: event.atMs + 2 } : event,
     );
     expect(count(late)).toMatchObject(cost);
-    // No figures where something is missing.
+    // An incomplete trace yields no result.
     expect(count(events.slice(events.length / 2))).toBeNull();
   },
 );

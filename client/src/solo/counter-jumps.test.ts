@@ -19,7 +19,10 @@ async function start(protocol: string) {
   return { lesson, tabs, run, leader, faulty: nth(followers, 0), follower: nth(followers, 1) };
 }
 
-/** A message that raises its receiver's term, epoch or ballot to at most `to`. `place` is the sender's position among the voters. */
+/**
+ * For each protocol, builds a message that raises the receiver's term, epoch or ballot to at most `to`.
+ * `place` is the sender's index among the voters.
+ */
 const raising: { readonly [protocol: string]: (to: number, place: number) => unknown } = {
   raft: (term) => ({ type: 'requestVoteResponse', term, voteGranted: false }),
   zab: (acceptedEpoch) => ({ type: 'followerInfo', acceptedEpoch }),
@@ -82,7 +85,7 @@ test('a client opens a new session after a server has used up its sequence numbe
   expect(await lesson.answer(quorate.submit(put))).toMatchObject({ ok: true });
 });
 
-test('a Raft client ignores a configuration whose term no real one could exceed', async () => {
+test('a Raft client ignores a configuration with an impossibly high term', async () => {
   const { lesson, run, faulty, follower } = await start('raft');
   const configuration = { term: Number.MAX_SAFE_INTEGER, index: 1 };
   sendMessage(

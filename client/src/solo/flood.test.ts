@@ -3,7 +3,10 @@ import type { Change } from '../room/document/changes.js';
 import { encodeSystem } from '../room/news/messages.js';
 import { virtualClass } from './virtual-class.js';
 
-/** Starts a run in which the student `eve` has no vote. `flood` sends the host `count` requests for a change in her name. */
+/**
+ * Starts a run in which the student `eve` is not a voter. The returned `flood` sends the host `count` change
+ * requests from her tab.
+ */
 async function startClass() {
   const lesson = virtualClass(4, 1, { isFast: true });
   const { host } = lesson;

@@ -36,7 +36,7 @@ test('gossip cannot forge the summary of a voter in a full mesh', async () => {
 });
 
 test.each(['open', 'closed'])(
-  'gossip cannot pause a run in the name of a voter that is %s',
+  'forged gossip cannot pause a run on behalf of a voter whose tab is %s',
   async (state) => {
     const { lesson, run, host, ada, eve } = await startRaft();
     const own = eve.room.info().tabs.find(({ self }) => self);

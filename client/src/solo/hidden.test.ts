@@ -3,11 +3,11 @@ import { leaderOf, without } from './testing/lesson.js';
 import { virtualClass } from './virtual-class.js';
 import type { VirtualTab } from './virtual-tab.js';
 
-/** How much a tab has been told by the nodes of others. */
+/** Counts the trace events that a tab has received from other nodes. */
 const told = (tab: VirtualTab): number => tab.quorate.trace().filter(({ node }) => node !== tab.id).length;
 
-describe('a page that nobody sees', () => {
-  test('knows who leads, and once somebody looks, all that the others know', async () => {
+describe('trace subscriptions of a hidden page', () => {
+  test('a hidden page tracks the leader with few events, and catches up on the full trace when shown', async () => {
     const lesson = virtualClass(5, 12);
     const { tabs, host } = lesson;
     const [seen, hidden] = [lesson.tab(3), lesson.tab(4)];
@@ -20,7 +20,7 @@ describe('a page that nobody sees', () => {
     await lesson.answer(host.quorate.submit({ op: 'put', path: '/a', value: 1 }));
     await lesson.answer(host.quorate.crash(first.id));
     const second = leaderOf(lesson, without(voters, first));
-    // Longer than anybody waits for what is missing.
+    // Run for longer than the timeout for missing events.
     for (let value = 0; value < 40; value += 1) {
       await lesson.answer(host.quorate.submit({ op: 'put', path: '/a', value }));
       lesson.advance(1_000);
@@ -28,7 +28,7 @@ describe('a page that nobody sees', () => {
     expect(hidden.quorate.status().leader).toBe(second.id);
     expect(told(hidden)).toBeLessThan(told(seen) / 10);
     hidden.show(false);
-    // What comes now must not be taken for the end of what is missing.
+    // New events must not be mistaken for the end of the catch-up.
     for (let value = 0; value < 8; value += 1)
       await lesson.answer(host.quorate.submit({ op: 'put', path: '/b', value }));
     const verdict = ({ quorate }: VirtualTab): string => JSON.stringify(quorate.safety());
@@ -37,7 +37,7 @@ describe('a page that nobody sees', () => {
   });
 });
 
-test('a page that shows no run is told of its own node alone, until a script asks, hidden or not, and for a while after', async () => {
+test('a page receives only its own node’s trace, except for a while after a script calls trace()', async () => {
   const lesson = virtualClass(3, 1);
   const { telemetry } = lesson.tab(2).room.trace;
   lesson.tab(2).room.trace.look('own');
@@ -58,7 +58,7 @@ test('a page that shows no run is told of its own node alone, until a script ask
   expect(new Set(telemetry.events(before).map(({ node }) => node)).size).toBe(1);
 });
 
-test('a page that shows one group hears nothing of the others, and catches up with one that it turns to', async () => {
+test('a page receives only the displayed group’s traces, and catches up after switching groups', async () => {
   const lesson = virtualClass(6, 1);
   const ids = lesson.tabs.map(({ id }) => id);
   const [one, other] = [ids.slice(0, 3), ids.slice(3)];
@@ -68,7 +68,7 @@ test('a page that shows one group hears nothing of the others, and catches up wi
   const runs = await lesson.answer(lesson.host.quorate.groups.split([one, other]));
   student.room.trace.look('run');
   lesson.advance(5_000);
-  // As its safety panel does.
+  // The safety panel makes the same call.
   student.quorate.safety(runs[0]);
   lesson.advance(5_000);
   expect(heard()).toEqual([...one].sort());
@@ -77,7 +77,7 @@ test('a page that shows one group hears nothing of the others, and catches up wi
   expect(heard()).toEqual([...ids].sort());
 });
 
-test('a newcomer learns how many messages a fault has touched, also at nodes that only ask', async () => {
+test('a late joiner learns how many messages a fault has affected, including those at non-voters', async () => {
   const lesson = virtualClass(5, 1);
   const { host } = lesson;
   const [client, late] = [lesson.tab(3), lesson.tab(4)];
@@ -89,7 +89,7 @@ test('a newcomer learns how many messages a fault has touched, also at nodes tha
   );
   for (let value = 0; value < 5; value += 1)
     await lesson.answer(client.quorate.submit({ op: 'put', path: '/a', value }));
-  // From now on no message is touched: nobody has anything new to tell.
+  // Pause so that the count no longer changes and no node sends an update.
   await lesson.answer(host.quorate.pause());
   lesson.advance(1_000);
   const touched = ({ room }: VirtualTab): number => room.trace.faultCounts.of(fault);

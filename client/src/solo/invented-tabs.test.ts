@@ -38,7 +38,7 @@ function classOfThree() {
 }
 
 describe.each(['online', 'offline'] as const)('with the server %s', (server) => {
-  test('the asking tab counts only the answers that it has received', async () => {
+  test('the poll’s owner counts only answers that it has received, not those claimed by fake tab records', async () => {
     const { lesson, host, ada, eve } = classOfThree();
     await lesson.answer(host.quorate.questions.ask({ topic: 'own', about: ['Lunch?'], choices: ['a', 'b'] }));
     lesson.advance(1_000);
@@ -51,7 +51,7 @@ describe.each(['online', 'offline'] as const)('with the server %s', (server) => 
   });
 });
 
-test('invented records disappear from every tab after a removal, also after a reload', async () => {
+test('fake tab records disappear everywhere once their sender is removed, even at a tab that was closed', async () => {
   const { lesson, host, ada, eve } = classOfThree();
   invent(eve, host, 20);
   lesson.until(() => idsAt(ada).length === 23);
@@ -62,7 +62,7 @@ test('invented records disappear from every tab after a removal, also after a re
   for (const tab of [host, ada]) expect(idsAt(tab)).toEqual([host.id, ada.id]);
 });
 
-test('a tab that has missed the removal does not bring invented records back', async () => {
+test('a tab that has missed a removal cannot reintroduce fake tab records', async () => {
   const { lesson, host, ada, eve } = classOfThree();
   invent(eve, host, 20);
   lesson.advance(100);
@@ -72,7 +72,7 @@ test('a tab that has missed the removal does not bring invented records back', a
   expect(idsAt(host)).toHaveLength(2);
 });
 
-test('a late joiner regains the record of a real closed tab after a removal', async () => {
+test('a late joiner regains the record of a real closed tab after another tab is removed', async () => {
   const lesson = virtualClass(4, 1, { isFast: true });
   const [ada, eve, late] = [lesson.tab(1), lesson.tab(2), lesson.tab(3)];
   for (const tab of [ada, late]) tab.close();
@@ -85,7 +85,7 @@ test('a late joiner regains the record of a real closed tab after a removal', as
   expect(idsAt(late)).toContain(ada.id);
 });
 
-test('a roster full of invented records keeps closed tabs and admits a new one', () => {
+test('a roster full of fake tab records keeps real closed tabs and admits a new tab', () => {
   const { lesson, host, ada, eve } = classOfThree();
   ada.close();
   lesson.advance(15_000);
@@ -98,7 +98,7 @@ test('a roster full of invented records keeps closed tabs and admits a new one',
   expect(idsAt(host)).toEqual(expect.arrayContaining([ada.id, wall.id]));
 });
 
-test('a forged record of an unlinked tab is corrected through their common neighbours', () => {
+test('a forged record of an unlinked tab is corrected through common neighbours', () => {
   const lesson = virtualClass(10, 9, { fullMeshMax: 4, isFast: true });
   lesson.advance(30_000);
   const seenBy = ({ quorate }: VirtualTab, { id }: VirtualTab) =>

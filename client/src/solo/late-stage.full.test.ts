@@ -3,12 +3,12 @@ import type { ViewState } from '../views/model/state.js';
 import { shown, stageOf } from './testing/stage.js';
 import { virtualClass } from './virtual-class.js';
 
-/** What is decided, in words. */
+/** Returns the text of each committed command, in log order. */
 function textsOf({ story }: ViewState): readonly string[] {
   return [...story.decided.values()].sort((a, b) => a.index - b.index).map(({ text }) => text);
 }
 
-test('whoever comes late to a long lesson reads little of it, and knows the words, the nodes and the verdict all the same', async () => {
+test('a view opened late in a long run shows the same commands, nodes and safety result from under half the events', async () => {
   const lesson = virtualClass(5, 3);
   const { host, tabs } = lesson;
   const [always, late] = [lesson.tab(3), lesson.tab(4)];

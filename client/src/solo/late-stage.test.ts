@@ -3,7 +3,7 @@ import { leaderOf, without } from './testing/lesson.js';
 import { shown, stageOf } from './testing/stage.js';
 import { virtualClass } from './virtual-class.js';
 
-test('a Stage that is opened late, closed and opened again shows the same as one that was open all the time', async () => {
+test('a cluster view that is opened late, hidden and shown again matches one that was always open', async () => {
   const lesson = virtualClass(6, 3);
   const { tabs, host } = lesson;
   const [always, late] = [lesson.tab(3), lesson.tab(4)];
@@ -26,7 +26,7 @@ test('a Stage that is opened late, closed and opened again shows the same as one
   leaderOf(lesson, without(voters, first));
   for (let value = 5; value < 9; value += 1) await write(value);
   late.show(false);
-  // A student's tab is loaded anew, and then the host's, and only then somebody else looks for the first time.
+  // Reload the students' tabs and then the host's, before another tab opens its view for the first time.
   for (const reloaded of [...without(voters, host, first), host]) {
     reloaded.close();
     lesson.advance(1_000);

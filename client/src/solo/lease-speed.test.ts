@@ -4,7 +4,10 @@ import { virtualClass } from './virtual-class.js';
 
 const path = '/x';
 
-/** A cluster in slow motion whose leader holds a lease on "old". The leader's page keeps running, but none of its links delivers anything. */
+/**
+ * Starts a slowed-down cluster whose leader holds a read lease while the value is "old". The leader's page
+ * keeps running, but its links deliver nothing.
+ */
 async function withSilentLeader(protocol: 'raft' | 'multi-paxos') {
   const lesson = virtualClass(4, 1);
   const { quorate } = lesson.host;
@@ -36,7 +39,7 @@ async function withSilentLeader(protocol: 'raft' | 'multi-paxos') {
 }
 
 test.each(['multi-paxos', 'raft'] as const)(
-  '%s: a leader that misses a speed-up serves no stale read',
+  '%s: a partitioned leader that misses a speed change does not serve a stale read',
   async (protocol) => {
     const { lesson, quorate, readAfterWrite } = await withSilentLeader(protocol);
     await lesson.answer(quorate.pace.set(1));

@@ -2,10 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { agreed, delivered, haveAll, leaderOf, nth, without } from './testing/lesson.js';
 import { virtualClass } from './virtual-class.js';
 
-/* What a class does in a lesson, with whole tabs in virtual time: what no real page is needed for. */
+/*
+ * End-to-end tests of typical classroom activities that do not need a real browser. They run whole tabs in
+ * virtual time.
+ */
 
-describe('a lesson', () => {
-  test('ZAB: when the leader is closed whoever knows most leads the next epoch; reopened, it gets what it has missed', async () => {
+describe('classroom scenarios', () => {
+  test('ZAB elects a new leader when the leader’s tab closes, and the reopened tab catches up', async () => {
     const lesson = virtualClass(3, 2);
     const { tabs, host } = lesson;
     await lesson.answer(host.quorate.start({ protocol: 'zab' }));
@@ -26,7 +29,7 @@ describe('a lesson', () => {
     });
   });
 
-  test('ZAB: a tab without a vote answers its own reads, also while it is cut off, and is up to date after a sync', async () => {
+  test('ZAB serves local reads at a partitioned non-voter, which is up to date again after a sync', async () => {
     const lesson = virtualClass(5, 4);
     const { tabs, host } = lesson;
     const voters = tabs.slice(0, 3).map(({ id }) => id);
@@ -50,7 +53,7 @@ describe('a lesson', () => {
     expect(await get()).toMatchObject({ value: 2 });
   });
 
-  test('four agree under PBFT, and go on when the primary is closed and another is loaded anew', async () => {
+  test('PBFT with four replicas keeps committing after the primary closes and a backup reloads', async () => {
     const lesson = virtualClass(4, 10);
     const { tabs, host } = lesson;
     await lesson.answer(
@@ -73,7 +76,7 @@ describe('a lesson', () => {
     agreed(lesson, others);
   });
 
-  test('faults are added and removed one by one', async () => {
+  test('adds and removes faults individually, and rejects removing a fault twice', async () => {
     const lesson = virtualClass(3, 11);
     const { tabs, host } = lesson;
     const { faults } = host.quorate;
@@ -88,7 +91,7 @@ describe('a lesson', () => {
     await expect(lesson.answer(faults.remove(cut))).rejects.toMatchObject({ code: 'bad-fault' });
   });
 
-  test('an isolated leader is replaced, and calm heals it', async () => {
+  test('Raft replaces a partitioned leader, which catches up after the faults are cleared', async () => {
     const lesson = virtualClass(3, 3);
     const { tabs, host } = lesson;
     await lesson.answer(host.quorate.start({ protocol: 'raft' }));
@@ -103,9 +106,9 @@ describe('a lesson', () => {
     const next = leaderOf(lesson, without(tabs, leader));
     expect(next.quorate.status().reign).toBeGreaterThan(reign);
     await lesson.answer(next.quorate.submit({ op: 'put', path: '/c', value: 3 }));
-    // CheckQuorum: it finds that it leads nobody.
+    // CheckQuorum makes the old leader step down.
     lesson.until(() => leader.quorate.status().role !== 'leader');
-    // The cut is the lab's: the room goes on over the same link.
+    // The partition affects only the data plane. The control plane still uses the same link.
     expect(next.room.info().tabs.find(({ id }) => id === leader.id)).toMatchObject({
       link: 'direct',
       presence: 'here',
@@ -116,7 +119,7 @@ describe('a lesson', () => {
     expect(await lesson.answer(leader.quorate.submit({ op: 'get', path: '/c' }))).toMatchObject({ value: 3 });
   });
 
-  test('a leader that has crashed, was closed or removed is named by nobody', async () => {
+  test('no tab reports a leader after the leader has crashed, closed or been removed', async () => {
     const lesson = virtualClass(4, 12);
     const { host, tabs } = lesson;
     const voting = tabs.slice(1);
@@ -128,7 +131,7 @@ describe('a lesson', () => {
       const leader = leaderOf(lesson, voting);
       lesson.until(() => host.quorate.status().leader === leader.id);
       const other = nth(without(voting, leader), 0);
-      // Without a majority nobody takes its place.
+      // Crash another voter so that no new leader can be elected.
       await lesson.answer(host.quorate.crash(other.id));
       if (end === 'crash') await lesson.answer(host.quorate.crash(leader.id));
       else if (end === 'close') leader.close();
@@ -140,7 +143,7 @@ describe('a lesson', () => {
     }
   });
 
-  test('leadership goes to the tab that the host names', async () => {
+  test('transfers leadership to the node that the host chooses', async () => {
     const lesson = virtualClass(3, 4);
     const { tabs, host } = lesson;
     await lesson.answer(host.quorate.start({ protocol: 'raft' }));
@@ -149,7 +152,7 @@ describe('a lesson', () => {
     lesson.until(() => leaderOf(lesson, tabs) === heir);
   });
 
-  test('a host that is in no group changes its voters before anybody leads it, and salvages it', async () => {
+  test('a host outside a group can reconfigure it before its first election and run an unsafe recovery on it', async () => {
     const lesson = virtualClass(6, 21);
     const { host, tabs } = lesson;
     const members = without(tabs, host).toReversed();
@@ -163,13 +166,13 @@ describe('a lesson', () => {
     await lesson.answer(host.quorate.salvage(run));
     const left = ids.slice(0, 2).toSorted().join();
     lesson.until(() => nth(members, 0).quorate.status().voters.toSorted().join() === left);
-    // It goes on from the disk of another run, of which nothing is to be told here.
+    // The recovered run starts from the previous run's disk, whose entries must not count as missing events.
     host.room.trace.look('run');
     lesson.until(() => (host.quorate.safety()?.reporters ?? 0) > 0);
     expect(host.quorate.safety()?.missing).toBe(0);
   });
 
-  test('who is not the host changes neither voters nor leader, and the host is told what it has written wrong', async () => {
+  test('rejects reconfiguration and leadership transfer from a student, and invalid arguments from the host', async () => {
     const lesson = virtualClass(3, 5);
     const { host } = lesson;
     const guest = lesson.tab(1);
@@ -189,7 +192,7 @@ describe('a lesson', () => {
     expect(await codeOf(host.quorate.reconfigure([guest.id]))).toBe('not-running');
   });
 
-  test('host and co-host change the room at the same time, and nothing is lost', async () => {
+  test('applies all concurrent changes by the host and a co-host', async () => {
     const lesson = virtualClass(3, 6);
     const [ada, jun, mia] = [lesson.host, lesson.tab(1), lesson.tab(2)];
     await lesson.answer(ada.quorate.members.appoint(jun.id));
@@ -217,7 +220,7 @@ describe('a lesson', () => {
       expect(room.info()).toMatchObject({ students: 'nothing', refused: [] });
   });
 
-  test('reliable broadcast: what two sides have said apart, all have once the cut has healed', async () => {
+  test('reliable broadcast delivers the messages of both partitions to all nodes after the network heals', async () => {
     const lesson = virtualClass(5, 7);
     const { tabs, host } = lesson;
     const voters = tabs.slice(0, 3).map(({ id }) => id);
@@ -240,7 +243,7 @@ describe('a lesson', () => {
     haveAll(lesson, tabs, ['together', 'word 0', 'word 1', 'word 2', 'word 3', 'word 4']);
   });
 
-  test('a restarted node broadcasts as a new incarnation, gets what it missed, and delivers nothing again', async () => {
+  test('a restarted node broadcasts with a new incarnation, receives missed messages and delivers no duplicates', async () => {
     const lesson = virtualClass(3, 8);
     const { host, tabs } = lesson;
     const back = lesson.tab(2);
@@ -253,17 +256,17 @@ describe('a lesson', () => {
     await lesson.answer(back.quorate.restart());
     expect(await lesson.answer(back.quorate.broadcast('after'))).toMatchObject({ incarnation: 2 });
     haveAll(lesson, without(tabs, back), ['after', 'before', 'meanwhile']);
-    // Once when it delivered it, and once more as what its log still held.
+    // "before" appears twice in the trace: once when it was delivered and once when the log was restored.
     lesson.until(() => delivered(back).join() === 'after,before,before,meanwhile');
   });
 
-  test('ten tabs: all that is said reaches everybody, over few links, without the server, over a lost link and closed tabs', async () => {
+  test('a partial mesh of ten tabs delivers all broadcasts despite losing the server, a link and three tabs', async () => {
     const lesson = virtualClass(10, 9, { fullMeshMax: 4 });
     const { tabs, host, server, relay, network } = lesson;
     const voting = tabs.slice(0, 3);
     const voters = voting.map(({ id }) => id);
     await lesson.answer(host.quorate.start({ protocol: 'raft', voters }));
-    // A voter leads, and everybody sees it, linked to the leader or not.
+    // Every tab learns the leader, even without a direct link to it.
     lesson.until(() => tabs.every(({ quorate }) => voters.includes(quorate.status().leader ?? '')));
     const linksOf = ({ mesh }: (typeof tabs)[number]): number =>
       [...mesh.links().values()].filter(({ state }) => state === 'direct').length;
@@ -286,13 +289,13 @@ describe('a lesson', () => {
     lesson.until(() => left.every(({ room }) => room.info().tabs.filter(isHere).length === left.length));
     await lesson.answer(Promise.all(left.map(({ quorate }, i) => quorate.broadcast(`word ${i}`))));
     const words = left.map((_, i) => `word ${i}`);
-    // A node without a vote hears it from the trace of those that have one.
+    // A non-voter sees the deliveries in the voters' traces.
     const hears = ({ quorate }: (typeof tabs)[number]): boolean => {
       const heard = quorate.trace().flatMap((event) => (event.type === 'delivery' ? event.preview : []));
       return words.every((word) => heard.some((preview) => preview.includes(word)));
     };
     lesson.until(() => left.every(hears));
-    // The host's order reaches a node to which it may have no link.
+    // A remote command reaches a node even if the host has no link to it yet.
     const far = lesson.tab(5);
     await lesson.answer(host.quorate.crash(far.id));
     lesson.until(() =>

@@ -4,12 +4,12 @@ import { leaderOf } from './testing/lesson.js';
 import { virtualClass } from './virtual-class.js';
 import type { VirtualTab } from './virtual-tab.js';
 
-/** How this tab's own node lies, as it knows itself. */
+/** Returns the Byzantine strategies that are active on this tab's own node. */
 function liesOf({ id, room }: VirtualTab): readonly string[] {
   return room.info().liars.flatMap(({ node, strategy, ended }) => (node === id && !ended ? [strategy] : []));
 }
 
-test('who was proved to lie is known to whoever comes later, and shows no run', async () => {
+test('a late joiner receives evidence of equivocation without subscribing to the run’s trace', async () => {
   const lesson = virtualClass(6, 31);
   const { host, tabs } = lesson;
   const [always, late] = [lesson.tab(4), lesson.tab(5)];
@@ -22,7 +22,7 @@ test('who was proved to lie is known to whoever comes later, and shows no run', 
   for (let value = 0; value < 3; value += 1)
     await lesson.answer(always.quorate.submit({ op: 'put', path: '/a', value }));
   lesson.until(() => proved(always).length > 0);
-  // Whoever has found it may be gone.
+  // The evidence must survive the departure of the node that found it.
   for (const { foundBy } of always.quorate.evidence().filter((entry) => entry.kind === 'signed'))
     tabs.find(({ id, isOpen }) => id === foundBy && isOpen)?.close();
   lesson.advance(5_000);
@@ -31,8 +31,8 @@ test('who was proved to lie is known to whoever comes later, and shows no run', 
   expect(proved(late).toSorted()).toEqual(proved(always).toSorted());
 });
 
-describe('a lie that has ended', () => {
-  test('by another’s word stays so when whoever had set it is back', async () => {
+describe('removing a Byzantine behaviour', () => {
+  test('a behaviour removed by a co-host stays removed after the host who added it reloads', async () => {
     const lesson = virtualClass(5, 31);
     const { host } = lesson;
     const [jun, one, other] = [lesson.tab(1), lesson.tab(2), lesson.tab(3)];
@@ -48,11 +48,11 @@ describe('a lie that has ended', () => {
     lesson.until(() => host.mesh.links().get(one.id)?.state === 'direct');
     lesson.advance(5_000);
     expect([liesOf(one), liesOf(other)]).toEqual([[], ['colluding']]);
-    // The host learns of it, too.
+    // The host also learns of the removal.
     expect(host.room.info().liars.map(({ node }) => node)).toEqual([other.id]);
   });
 
-  test('does not come back with the next one, though everybody had been told of it', async () => {
+  test('a revealed and removed behaviour does not return when another one is added', async () => {
     const lesson = virtualClass(4, 3);
     const { quorate } = lesson.host;
     await lesson.answer(quorate.start({ protocol: 'pbft' }));

@@ -20,7 +20,7 @@ test.each(['민지', 'Tomás', '❤️', '👩‍💻', 'محمد', 'हिन�
   expect(checkName(name)).toBe(name),
 );
 
-test('numbers names that look the same', () => {
+test('appends numbers to names that look the same', () => {
   expect(unique('Ada', 'Ada', 'ADA', 'A\u200Bda', 'Ada (2)', 'Ａｄａ', 'Jun')).toEqual([
     'Ada',
     'Ada (2)',
@@ -53,7 +53,7 @@ test('every tab shows the same unique names, and the host keeps its own', () => 
 test('a name that the host assigned takes precedence over join order', async () => {
   const lesson = virtualClass(3, 1, { names: ['Kim', 'Ada', 'Jun'] });
   const [early, late] = lesson.host.quorate.room().tabs.filter(({ host }) => !host);
-  if (early === undefined || late === undefined) throw new Error('two students have joined');
+  if (early === undefined || late === undefined) throw new Error('expected two students');
   lesson.host.room.change({ kind: 'rename', node: late.id, name: early.name }, (error) =>
     expect(error).toBeNull(),
   );

@@ -4,7 +4,7 @@ import { sayNumbered } from '../views/parts/say-numbered.js';
 import { virtualClass } from './virtual-class.js';
 import type { VirtualTab } from './virtual-tab.js';
 
-/** What this tab's node has delivered, in its order. */
+/** Returns the messages that this tab's node has delivered, in delivery order. */
 function heard({ id, quorate }: VirtualTab): readonly string[] {
   const { run } = quorate.status();
   return quorate
@@ -14,7 +14,10 @@ function heard({ id, quorate }: VirtualTab): readonly string[] {
     );
 }
 
-/** Three tabs say numbers at once, and the last one hears the first one late. Answers with how many orders there are. */
+/**
+ * Broadcasts numbered messages from three tabs concurrently, with one link delayed. Returns the number of
+ * distinct delivery orders among the nodes.
+ */
 async function ordersUnder(protocol: string): Promise<number> {
   const lesson = virtualClass(4, 8);
   const { tabs, host } = lesson;
@@ -33,12 +36,12 @@ async function ordersUnder(protocol: string): Promise<number> {
 }
 
 test.each(runnableProtocols('log'))(
-  '%s delivers numbered orders in one order everywhere',
+  '%s delivers concurrent broadcasts in the same order at every node',
   async (protocol) => {
     expect(await ordersUnder(protocol)).toBe(1);
   },
 );
 
-test.each(runnableProtocols('broadcast'))('%s does not', async (protocol) => {
+test.each(runnableProtocols('broadcast'))('%s can deliver concurrent broadcasts in different orders at different nodes', async (protocol) => {
   expect(await ordersUnder(protocol)).toBeGreaterThan(1);
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { nth } from './testing/lesson.js';
 import { virtualClass } from './virtual-class.js';
 
-test('a page that shows the overview alone follows no trace, and knows what each group decided last', async () => {
+test('the group overview shows each group’s latest commits without subscribing to any trace', async () => {
   const lesson = virtualClass(11, 1);
   const { host, tabs } = lesson;
   const watcher = lesson.tab(10);
@@ -28,7 +28,7 @@ test('a page that shows the overview alone follows no trace, and knows what each
     ['pizza'],
     ['good morning'],
   ]);
-  // The stores of all three, after the same entry.
+  // All three nodes report the same store state at the same index.
   const applied = Object.values(groups[0]?.nodes ?? {}).map((node) => JSON.stringify(node.applied));
   expect(applied).toHaveLength(3);
   expect(new Set(applied).size).toBe(1);

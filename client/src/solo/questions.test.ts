@@ -5,7 +5,7 @@ import type { VirtualTab } from './virtual-tab.js';
 
 const asked = ({ quorate }: VirtualTab): QuestionInfo => {
   const { question } = quorate.room();
-  if (question === null) throw new Error('nothing is asked');
+  if (question === null) throw new Error('there is no poll');
   return question;
 };
 
@@ -17,7 +17,7 @@ const codeOf = (call: Promise<unknown>): Promise<unknown> =>
 
 const lunch = { topic: 'own', about: ['What is for lunch?'], choices: ['kimbap', 'tea'] };
 
-test('a question reaches everybody, and its answers who has asked, who alone knows them until it is told', async () => {
+test('a poll reaches every tab, and only its owner sees the counts until the result is revealed', async () => {
   const lesson = virtualClass(5, 3);
   const { tabs, host } = lesson;
   const [, ada, jun, minji] = tabs as [VirtualTab, VirtualTab, VirtualTab, VirtualTab];
@@ -51,7 +51,7 @@ test('a question reaches everybody, and its answers who has asked, who alone kno
   lesson.until(() => tabs.every(({ quorate }) => quorate.room().question === null));
 });
 
-test('whoever joins while something is asked answers at once, and is counted', async () => {
+test('a tab that joins during a poll can answer immediately and is counted', async () => {
   const lesson = virtualClass(4, 9);
   const { host } = lesson;
   const late = lesson.tab(3);
@@ -68,7 +68,7 @@ test('whoever joins while something is asked answers at once, and is counted', a
   expect(asked(host)).toMatchObject({ asked: 3, counts: { last: [0, 1] } });
 });
 
-test('every screen reads what a story stands still for, until it goes on', async () => {
+test('every tab shows the reason for a pause until the run resumes', async () => {
   const lesson = virtualClass(4, 6);
   const { tabs, host } = lesson;
   const wall = lesson.watch();
@@ -83,7 +83,7 @@ test('every screen reads what a story stands still for, until it goes on', async
   read(null);
 });
 
-test('answers outlive a reload of the tab that has asked, and one’s own that of one’s own', async () => {
+test('poll answers survive a reload of both the host and the student', async () => {
   const lesson = virtualClass(3, 5);
   const { tabs, host } = lesson;
   const ada = lesson.tab(1);
@@ -101,7 +101,7 @@ test('answers outlive a reload of the tab that has asked, and one’s own that o
   lesson.until(() => tabs.every((tab) => asked(tab).answered === 1));
 });
 
-test('while something is asked nobody but the host changes the story, and nobody answers for another question', async () => {
+test('during a poll, rejects crashes, resuming, invalid answers and host-only calls from students', async () => {
   const lesson = virtualClass(3, 6);
   const { host } = lesson;
   const ada = lesson.tab(1);
@@ -116,14 +116,14 @@ test('while something is asked nobody but the host changes the story, and nobody
   expect(await lesson.answer(codeOf(ada.quorate.crash()))).toBe('question-stands');
   expect(await lesson.answer(codeOf(ada.quorate.questions.answer(2)))).toBe('bad-options');
   expect(await lesson.answer(codeOf(ada.quorate.questions.tell(0)))).toBe('not-allowed');
-  // Who resumes would show the answer to those who still think.
+  // Resuming would reveal the answer to students who have not answered yet.
   expect(await lesson.answer(codeOf(host.quorate.resume()))).toBe('question-stands');
   await lesson.answer(host.quorate.questions.withdraw());
   lesson.until(() => ada.quorate.room().question === null);
   await lesson.answer(ada.quorate.crash());
 });
 
-test('a question about a run is over with that run, and nobody is held back in the next', async () => {
+test('a poll ends with its run and does not restrict students in the next run', async () => {
   const lesson = virtualClass(3, 7);
   const { host } = lesson;
   const ada = lesson.tab(1);
@@ -136,7 +136,7 @@ test('a question about a run is over with that run, and nobody is held back in t
   await lesson.answer(ada.quorate.crash());
 });
 
-/** Opens a poll, then closes the asking tab. Returns once the student has noticed. */
+/** Opens a poll and closes the host's tab. Returns once the student's tab has noticed. */
 async function pollWithoutHost() {
   const lesson = virtualClass(3, 8);
   const { host } = lesson;
@@ -149,7 +149,7 @@ async function pollWithoutHost() {
   return { lesson, host, ada };
 }
 
-test('retries an answer until the asking tab is back, and counts the latest choice', async () => {
+test('retries a poll answer until the host is back, and counts the latest choice', async () => {
   const { lesson, host, ada } = await pollWithoutHost();
   const calls = Promise.all([0, 1].map((choice) => codeOf(ada.quorate.questions.answer(choice))));
   lesson.advance(20_000);
@@ -160,7 +160,7 @@ test('retries an answer until the asking tab is back, and counts the latest choi
   expect(asked(host).counts?.last).toEqual([0, 1]);
 });
 
-test('sends a pending answer after the student reloads', async () => {
+test('sends a pending poll answer after the student reloads', async () => {
   const { lesson, host, ada } = await pollWithoutHost();
   void codeOf(ada.quorate.questions.answer(1));
   lesson.advance(1_000);
@@ -171,7 +171,7 @@ test('sends a pending answer after the student reloads', async () => {
   expect(asked(host).counts?.last).toEqual([0, 1]);
 });
 
-test('sends a choice that was changed while the first was in flight', async () => {
+test('sends a changed poll answer even if the first one was still in flight', async () => {
   const lesson = virtualClass(3, 8);
   const ada = lesson.tab(1);
   await lesson.answer(lesson.host.quorate.questions.ask(lunch));
@@ -180,7 +180,7 @@ test('sends a choice that was changed while the first was in flight', async () =
   expect(asked(lesson.host).counts?.last).toEqual([0, 1]);
 });
 
-test('rejects a pending answer when the question is withdrawn', async () => {
+test('rejects a pending answer when the poll is withdrawn', async () => {
   const lesson = virtualClass(3, 8);
   const { host } = lesson;
   const [ada, jun] = [lesson.tab(1), lesson.tab(2)];

@@ -8,7 +8,7 @@ import { type VirtualClass, virtualClass } from './virtual-class.js';
 import type { VirtualTab } from './virtual-tab.js';
 
 type Held = { readonly path: string; readonly token: number; unlock(): Promise<CommandResult> };
-/** As docs/api.md has them. */
+/** The coordination recipes in docs/api.md. */
 type Recipes = {
   lock(parent: string, name: string): Promise<Held>;
   barrier(parent: string, count: number): Promise<void>;
@@ -18,7 +18,7 @@ type Recipes = {
 const page = readFileSync(new URL('../../../docs/api.md', import.meta.url), 'utf8');
 const [, code = ''] = /^```js\n([\s\S]*?)^```/m.exec(page) ?? [];
 
-/** The recipes as somebody has pasted them into this tab's console. */
+/** Evaluates the recipes against a tab's API, as if they had been pasted into its console. */
 function pastedInto({ quorate }: VirtualTab): Recipes {
   const paste = new Function('quorate', `${code}\nreturn { lock, barrier, join };`) as (
     quorate: QuorateApi,
@@ -26,16 +26,16 @@ function pastedInto({ quorate }: VirtualTab): Recipes {
   return paste(quorate);
 }
 
-/** Lets time pass, and scripts go on, until it is so. */
+/** Advances virtual time, letting pending promises run, until the condition is true. */
 async function until(lesson: VirtualClass, isSo: () => boolean, mostMs = 120_000): Promise<void> {
   for (let waited = 0; !isSo(); waited += 10) {
-    if (waited >= mostMs) throw new Error(`it did not come to it within ${mostMs} ms`);
+    if (waited >= mostMs) throw new Error(`the condition was not met within ${mostMs} ms`);
     lesson.advance(10);
     for (let turn = 0; turn < 32; turn += 1) await undefined;
   }
 }
 
-/** Waits until there are so many entries right below a path. */
+/** Waits until `path` has at least `count` direct children. */
 async function untilThere(lesson: VirtualClass, path: string, count: number): Promise<void> {
   for (;;) {
     const found = await lesson.answer(lesson.host.quorate.submit({ op: 'list', path }));
@@ -50,11 +50,14 @@ async function classOf(protocol: string, seed: number): Promise<VirtualClass> {
   return lesson;
 }
 
-/** Raft's client and PBFT's are two; the other protocols share the first, and run in the full tests. */
+/**
+ * Raft and PBFT cover both client implementations. The other protocols share Raft's client and run only in
+ * the full suite.
+ */
 const protocols = process.env['QUORATE_FULL'] === '1' ? runnableProtocols('log') : ['raft', 'pbft'];
 
-describe.each(protocols)('under %s', (protocol) => {
-  test('a lock has one holder at a time, in the order of asking, and is free once its holder is closed, who led', async () => {
+describe.each(protocols)('coordination recipes under %s', (protocol) => {
+  test('grants a lock in request order, and releases it when the leader that holds it closes', async () => {
     const lesson = await classOf(protocol, 1);
     const { tabs } = lesson;
     const leader = leaderOf(lesson, tabs);
@@ -76,7 +79,7 @@ describe.each(protocols)('under %s', (protocol) => {
     expect(held).toEqual(held.toSorted((a, b) => a.token - b.token));
   });
 
-  test('nobody passes a barrier before all have come, and then everybody does', async () => {
+  test('a barrier blocks until all participants have arrived, and then releases them all', async () => {
     const lesson = await classOf(protocol, 2);
     const passed: VirtualTab[] = [];
     const [last, ...first] = lesson.tabs;
@@ -92,7 +95,7 @@ describe.each(protocols)('under %s', (protocol) => {
     await until(lesson, () => passed.length === 4);
   });
 
-  test('members of a group are told who they are, and a tab that was away that it is none any more', async () => {
+  test('group members are notified of membership changes, and a crashed member learns that it was dropped', async () => {
     const lesson = await classOf(protocol, 3);
     const told = new Map<string, readonly string[]>();
     const lost: string[] = [];
@@ -110,7 +113,7 @@ describe.each(protocols)('under %s', (protocol) => {
     expect(lost).toEqual([`${away.id} /members: this tab was away`]);
   });
 
-  test('the chalk goes to the next one when its holder closes the tab, and when it is passed on', async () => {
+  test('the lock passes to the next tab in the queue when its holder closes or releases it', async () => {
     const lesson = await classOf(protocol, 5);
     const tabs = [lesson.tab(1), lesson.tab(2), lesson.tab(3)] as const;
     const [first, second, third] = tabs.map(({ quorate }) => new Queue(quorate, '/chalk'));
@@ -131,7 +134,7 @@ describe.each(protocols)('under %s', (protocol) => {
     await left;
   });
 
-  test('whoever freezes with the chalk believes in it when it thaws: the higher number is right, and soon it knows what it has lost', async () => {
+  test('a frozen lock holder briefly assumes that it still holds the lock, but its successor has a higher token', async () => {
     const lesson = await classOf(protocol, 6);
     const [frozen, next] = [lesson.tab(2), lesson.tab(3)];
     const [old, heir] = [new Queue(frozen.quorate, '/chalk'), new Queue(next.quorate, '/chalk')];
@@ -159,7 +162,7 @@ describe.each(protocols)('under %s', (protocol) => {
   });
 });
 
-test('who holds a lock and watches its entry is told after a freeze that another has it, with a higher token', async () => {
+test('a frozen lock holder that watches its entry is notified on thawing that it has lost the lock', async () => {
   const lesson = await classOf('raft', 7);
   const [frozen, next] = [lesson.tab(2), lesson.tab(3)];
   const old = await lesson.answer(pastedInto(frozen).lock('/lock', 'old'));
@@ -173,12 +176,12 @@ test('who holds a lock and watches its entry is told after a freeze that another
   expect(told).toEqual([null]);
 });
 
-test('who waits for a lock does not get it when the one before gives up: somebody else still has it', async () => {
+test('a waiter does not acquire a held lock when the waiter ahead of it gives up', async () => {
   const lesson = await classOf('raft', 8);
   const held: string[] = [];
   const take = async (tab: VirtualTab, name: string): Promise<Held | null> => {
     const lock = pastedInto(tab).lock('/lock', name);
-    // Whose entry is gone has no place any more.
+    // `lock` rejects if the waiter's entry is deleted.
     const got = await lock.catch(() => null);
     if (got !== null) held.push(name);
     return got;
@@ -199,7 +202,7 @@ test('who waits for a lock does not get it when the one before gives up: somebod
   expect(held).toEqual(['holder', 'last']);
 });
 
-test('at a class’s pace, where an answer takes nearly as long as a tab may be silent, nobody who is here is missed', async () => {
+test('no live session expires at 1/20 speed, where a round trip takes almost the session timeout', async () => {
   const lesson = virtualClass(6, 1);
   const voters = lesson.tabs.slice(0, 5).map(({ id }) => id);
   await lesson.answer(lesson.host.quorate.start({ protocol: 'multi-paxos', voters }));
@@ -210,7 +213,7 @@ test('at a class’s pace, where an answer takes nearly as long as a tab may be 
   const all = '6,6,6,6,6,6';
   await until(lesson, () => counts() === all);
   await joined;
-  // Several times as long as it takes to miss somebody.
+  // Wait for several session timeouts.
   const endsAt = lesson.clock.now() + 20_000;
   await until(lesson, () => counts() !== all || lesson.clock.now() > endsAt);
   expect(counts()).toBe(all);

@@ -11,7 +11,7 @@ async function start(protocol: string, count: number): Promise<VirtualClass> {
   return lesson;
 }
 
-test('the word of a removed tab leaves the tally, and returns when it is readmitted', async () => {
+test('a removed tab’s broadcast is excluded from the tally until the tab is readmitted', async () => {
   const lesson = await start('raft', 3);
   const { quorate } = lesson.host;
   const eve = lesson.tab(3);

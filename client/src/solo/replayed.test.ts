@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { virtualClass } from './virtual-class.js';
 
-test('what the host looks back at is told to everybody, until it looks at now, or is gone', async () => {
+test('every tab follows the host’s replay until the host returns to the present or closes', async () => {
   const lesson = virtualClass(4, 7);
   const { tabs, host } = lesson;
   const wall = lesson.watch();
@@ -24,14 +24,14 @@ test('what the host looks back at is told to everybody, until it looks at now, o
   lesson.until(areTold(true), 1_000);
   host.close();
   lesson.until(areTold(false));
-  // It has forgotten what it looked at.
+  // The replay state does not survive a reload.
   host.open();
   lesson.until(() => wall.room.isUp(host.room.self));
   lesson.advance(5_000);
   expect(areTold(false)()).toBe(true);
 });
 
-test('a student’s looking back is nobody else’s business', async () => {
+test('a student’s replay is not shared with other tabs unless the student is a co-host', async () => {
   const lesson = virtualClass(4, 8);
   const [host, ada] = [lesson.host, lesson.tab(1)];
   const run = await lesson.answer(host.quorate.start({ protocol: 'raft' }));

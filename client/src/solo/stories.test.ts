@@ -17,12 +17,15 @@ import { beyondLease } from '../views/model/node-faults.js';
 import { leaderOf, without } from './testing/lesson.js';
 import { type VirtualClass, virtualClass } from './virtual-class.js';
 
-/* Stories that a teacher stages, with whole tabs in virtual time, and the questions that fit them. */
+/*
+ * Runs the scenarios that a teacher demonstrates, with whole tabs in virtual time, and checks their narration
+ * and polls.
+ */
 
-/** A node tells in words what was written so long after it. */
+/** Maximum delay before a node's trace includes the text of a written entry. */
 const toldMs = 1_000;
 
-/** What the host's Stage has heard, and how far. */
+/** The narration that the host's cluster view has built so far, and its position in the trace. */
 let heard: { story: Story; traced: number } = { story: noStory, traced: 0 };
 beforeEach(() => {
   heard = { story: noStory, traced: 0 };
@@ -49,7 +52,7 @@ const quorumOf = ({ host }: VirtualClass) => {
   return { voters, needed: majority(voters.length) };
 };
 
-/** What the host knows of lies. */
+/** Returns the host's knowledge of Byzantine nodes and of the evidence against them. */
 function liesOf({ host, tabs }: VirtualClass): Lies {
   const { liars } = host.quorate.room();
   const stores = host.quorate
@@ -75,17 +78,17 @@ function liesOf({ host, tabs }: VirtualClass): Lies {
   };
 }
 
-/** Lets time pass until `look` finds something. */
+/** Advances virtual time until `look` returns a value. */
 function soon<Found>(lesson: VirtualClass, look: () => Found | null | undefined): Found {
   for (let turn = 0; turn < 400; turn++) {
     const found = look();
     if (found !== null && found !== undefined) return found;
     lesson.advance(100);
   }
-  throw new Error('it did not come to it');
+  throw new Error('the expected value did not appear in time');
 }
 
-/** A question, as soon as it fits. */
+/** Waits until a poll on this topic applies to the current state, and returns it. */
 function offered(lesson: VirtualClass, topic: Topic, slow: readonly string[] = []): Question {
   return soon(lesson, () => {
     const scene = {
@@ -101,7 +104,7 @@ function offered(lesson: VirtualClass, topic: Topic, slow: readonly string[] = [
   });
 }
 
-/** The choice that what happens makes come true. */
+/** Waits until the run determines the poll's correct answer, and returns that choice. */
 function came(lesson: VirtualClass, question: Question): string | undefined {
   const since = lesson.clock.now();
   const scene = () => ({
@@ -115,15 +118,15 @@ function came(lesson: VirtualClass, question: Question): string | undefined {
   return right === 'none' ? right : question.choices[right];
 }
 
-test('a leader is left in a minority: the other side’s word is decided, its own is struck out, and comes again', async () => {
+test('a minority leader’s entry is overwritten after the partition heals, and is committed on retry', async () => {
   const lesson = virtualClass(5, 7);
   const { tabs, host } = lesson;
   host.quorate.trace();
   await lesson.answer(host.quorate.start({ protocol: 'raft' }));
   const leader = leaderOf(lesson, tabs);
   const [friend, ...others] = without(tabs, leader);
-  if (friend === undefined) throw new Error('five tabs are there');
-  // A minority could give it none.
+  if (friend === undefined) throw new Error('expected five tabs');
+  // Open the session now, because the minority partition could not commit it.
   await lesson.answer(leader.quorate.openSession());
   lesson.advance(toldMs);
   const sides = [[leader, friend], others];
@@ -157,7 +160,7 @@ test('a leader is left in a minority: the other side’s word is decided, its ow
   ]);
 });
 
-test('a leader crashes, and comes back: three moments, in their order', async () => {
+test('narrates a leader’s crash, the new election and the restart in order', async () => {
   const lesson = virtualClass(5, 9);
   const { tabs, host } = lesson;
   host.quorate.trace();
@@ -170,7 +173,7 @@ test('a leader crashes, and comes back: three moments, in their order', async ()
   const asked = (isStuck: boolean) =>
     questionsFor({ ...scene, underWay: new Set(), isStuck }).map(({ topic }) => topic);
   expect(asked(false)).toContain('who-leads');
-  // Where cuts leave nobody enough others, no answer comes.
+  // The poll is not offered when a partition prevents any election.
   expect(asked(true)).not.toContain('who-leads');
   const next = leaderOf(lesson, without(tabs, leader));
   await lesson.answer(host.quorate.restart(leader.id));
@@ -184,7 +187,7 @@ test('a leader crashes, and comes back: three moments, in their order', async ()
   ]);
 });
 
-test('too few are up: a word waits until somebody comes back', async () => {
+test('a command stays uncommitted without a majority, and commits once a node restarts', async () => {
   const lesson = virtualClass(5, 8);
   const { tabs, host } = lesson;
   host.quorate.trace();
@@ -201,7 +204,7 @@ test('too few are up: a word waits until somebody comes back', async () => {
   expect(await lesson.answer(pizza)).toMatchObject({ ok: true });
 });
 
-/** Four vote under PBFT, and two others have something to say. */
+/** Starts PBFT with four replicas and two clients. */
 async function pbft(seed: number) {
   const lesson = virtualClass(6, seed);
   const { tabs, host } = lesson;
@@ -211,13 +214,13 @@ async function pbft(seed: number) {
   const askers = tabs.slice(4);
   const say = (value: string) =>
     Promise.all(askers.map(({ quorate }) => quorate.submit({ op: 'put', path: '/a', value })));
-  // Who has not said anything has no session yet.
+  // The first command opens each client's session.
   await lesson.answer(say('tea'));
   const leader = leaderOf(lesson, voters);
   return { lesson, leader, others: without(voters, leader), askers, say };
 }
 
-test('a leader tells two stories under PBFT: it comes to light who was told what, and who lies', async () => {
+test('PBFT exposes an equivocating primary and shows which request each backup received', async () => {
   const { lesson, leader, askers, say } = await pbft(9);
   expect(storyOf(lesson).moments.map(({ kind }) => kind)).not.toContain('two-stories');
   await lesson.answer(lesson.host.quorate.lies.add(leader.id, 'equivocating'));
@@ -227,7 +230,7 @@ test('a leader tells two stories under PBFT: it comes to light who was told what
   expect(came(lesson, question)).toBe(leader.id);
   await lesson.answer(said);
   const told = storyOf(lesson).moments.find(({ kind }) => kind === 'two-stories');
-  if (told?.kind !== 'two-stories') throw new Error('it was asked about');
+  if (told?.kind !== 'two-stories') throw new Error('expected an equivocation event');
   expect(told.node).toBe(leader.id);
   const [first, second] = told.told;
   expect(first.word?.text).toBe('pizza');
@@ -236,7 +239,7 @@ test('a leader tells two stories under PBFT: it comes to light who was told what
   expect([first.to, second.to]).not.toContain(leader.id);
 });
 
-test('under Raft nothing is signed: nobody can know who lies', async () => {
+test('Raft cannot identify an equivocating leader, because its messages are unsigned', async () => {
   const lesson = virtualClass(5, 3);
   const { tabs, host } = lesson;
   host.quorate.trace();
@@ -250,9 +253,9 @@ test('under Raft nothing is signed: nobody can know who lies', async () => {
 });
 
 test.each([
-  ['another than the leader', 'yes'],
+  ['a backup', 'yes'],
   ['the leader', 'new-leader'],
-])('one is silent under PBFT, %s: the next word is decided', async (who, expected) => {
+])('PBFT commits the next request when %s is silent', async (who, expected) => {
   const { lesson, leader, others, say } = await pbft(4);
   const silent = who === 'the leader' ? leader : others[0];
   await lesson.answer(lesson.host.quorate.lies.add(silent?.id ?? '', 'silent'));
@@ -263,7 +266,7 @@ test.each([
   await lesson.answer(said);
 });
 
-test('two of four conspire under PBFT: the honest two do not have the same', async () => {
+test('two colluding replicas out of four make the correct PBFT replicas diverge', async () => {
   const { lesson, leader, others, askers } = await pbft(5);
   for (const { id } of [leader, ...others.slice(0, 1)])
     await lesson.answer(lesson.host.quorate.lies.add(id, 'colluding'));
@@ -272,14 +275,14 @@ test('two of four conspire under PBFT: the honest two do not have the same', asy
   expect(came(lesson, question)).toBe('no');
 });
 
-test('under ZAB whoever knows most leads next, which is asked where somebody lacks something', async () => {
+test('ZAB does not elect a node that lacks a committed entry, and the poll names that entry', async () => {
   const lesson = virtualClass(5, 6);
   const { tabs, host } = lesson;
   host.quorate.trace();
   await lesson.answer(host.quorate.start({ protocol: 'zab' }));
   const leader = leaderOf(lesson, tabs);
   const [late, ...others] = without(tabs, leader, host);
-  if (late === undefined) throw new Error('five tabs are there');
+  if (late === undefined) throw new Error('expected five tabs');
   const decide = async (value: string): Promise<void> => {
     await lesson.answer(leader.quorate.submit({ op: 'put', path: '/a', value }));
     soon(lesson, () => [...storyOf(lesson).decided.values()].find(({ text }) => text === value));
@@ -305,13 +308,13 @@ test('under ZAB whoever knows most leads next, which is asked where somebody lac
 test.each([
   ['best-effort', 'no'],
   ['reliable', 'yes'],
-])('under %s a sender crashes half way: whether the others will ever hear it', async (protocol, expected) => {
+])('%s broadcast: the poll predicts whether a crashed sender’s partial broadcast reaches all nodes', async (protocol, expected) => {
   const lesson = virtualClass(5, 4);
   const { tabs, host } = lesson;
   host.quorate.trace();
   await lesson.answer(host.quorate.start({ protocol }));
   const [sender, , ...rest] = without(tabs, host);
-  if (sender === undefined) throw new Error('five tabs are there');
+  if (sender === undefined) throw new Error('expected five tabs');
   await lesson.answer(host.quorate.pace.set(1 / 20));
   await lesson.answer(
     host.quorate.faults.set(rest.map(({ id }) => ({ kind: 'cut' as const, from: sender.id, to: id }))),
@@ -327,7 +330,7 @@ test.each([
   expect(came(lesson, question)).toBe(expected);
 });
 
-test('Paxos is bound to what one of those had accepted who are asked, though another value is wanted', async () => {
+test('a Paxos proposer adopts a previously accepted value instead of its own', async () => {
   const lesson = virtualClass(5, 4);
   const { tabs, host } = lesson;
   host.quorate.trace();
@@ -335,7 +338,7 @@ test('Paxos is bound to what one of those had accepted who are asked, though ano
   await lesson.answer(host.quorate.pace.set(1 / 20));
   const [proposer, acceptor, helper, ...rest] = tabs;
   if (proposer === undefined || acceptor === undefined || helper === undefined)
-    throw new Error('five tabs are there');
+    throw new Error('expected five tabs');
   await lesson.answer(
     host.quorate.faults.set(rest.map(({ id }) => ({ kind: 'cut' as const, from: proposer.id, to: id }))),
   );
@@ -352,13 +355,13 @@ test('Paxos is bound to what one of those had accepted who are asked, though ano
   expect(question.choices).toEqual(['red', 'blue', 'nothing']);
   expect(question.about).toEqual(['red', acceptor.id, wishing?.id, 'blue']);
   expect(came(lesson, question)).toBe('red');
-  expect(await lesson.answer(answer ?? Promise.reject(new Error('five tabs are there')))).toMatchObject({
+  expect(await lesson.answer(answer ?? Promise.reject(new Error('expected five tabs')))).toMatchObject({
     value: 'red',
     by: proposer.id,
   });
 });
 
-test('a leader’s clock is slow, and it is cut off: it reads by its lease what the others have changed', async () => {
+test('a partitioned leader with a slow clock serves a stale read under its lease', async () => {
   const lesson = virtualClass(5, 4);
   const { tabs, host } = lesson;
   host.quorate.trace();
@@ -378,7 +381,7 @@ test('a leader’s clock is slow, and it is cut off: it reads by its lease what 
   leaderOf(lesson, others);
   await write('bulgogi');
   const question = offered(lesson, 'what-is-read', [leader.id]);
-  // All stand still while the class thinks.
+  // The run is paused during the poll.
   await lesson.answer(host.quorate.questions.ask(question));
   lesson.advance(60_000);
   await lesson.answer(host.quorate.questions.close());

@@ -6,11 +6,14 @@ import { agreed, leaderOf, nth, without } from './testing/lesson.js';
 import { type VirtualClass, virtualClass } from './virtual-class.js';
 import type { VirtualTab } from './virtual-tab.js';
 
-/* What gets a room stuck, and how people get it going again (docs/testing.md): whole tabs in virtual time. */
+/*
+ * Tests situations in which a room gets stuck and how users recover from them, with whole
+ * tabs in virtual time.
+ */
 
 const slow = 1 / 20;
 
-/** The code with which a call is refused; `ok` where it is not. */
+/** Returns the error code with which a call rejects, or `ok` if it succeeds. */
 function codeOf(lesson: VirtualClass, call: Promise<unknown>, mostMs?: number): Promise<unknown> {
   return lesson.answer(
     call.then(
@@ -23,8 +26,8 @@ function codeOf(lesson: VirtualClass, call: Promise<unknown>, mostMs?: number): 
 
 const idsOf = (tabs: readonly VirtualTab[]): readonly string[] => tabs.map(({ id }) => id);
 
-describe('a change of voters', () => {
-  test('is given up within seconds where the newcomer vanishes, however slow the lab is', async () => {
+describe('reconfiguration', () => {
+  test('fails within seconds if the new voter disappears, even at slow speed', async () => {
     const lesson = virtualClass(4, 31);
     const { host, tabs } = lesson;
     const three = idsOf(tabs.slice(0, 3));
@@ -38,7 +41,7 @@ describe('a change of voters', () => {
     expect(host.quorate.status().voters.toSorted()).toEqual(three.toSorted());
   });
 
-  test('can be called off while it waits: by asking for the voters as they are', async () => {
+  test('can be cancelled by requesting the current set of voters', async () => {
     const lesson = virtualClass(4, 32);
     const { host, tabs } = lesson;
     const three = idsOf(tabs.slice(0, 3));
@@ -53,13 +56,13 @@ describe('a change of voters', () => {
   });
 });
 
-describe('voters that are gone while the voters change', () => {
-  /** Of four, the third is closed; the fourth gets a vote and closes as soon as two sets of voters overlap. */
+describe('losing the majority during joint consensus', () => {
+  /** Closes one of three voters, adds a fourth voter, and closes that one too during joint consensus. */
   async function stuck(seed: number) {
     const lesson = virtualClass(4, seed);
     const { host, tabs } = lesson;
     const [, , c, d] = tabs;
-    if (c === undefined || d === undefined) throw new RangeError('four are there');
+    if (c === undefined || d === undefined) throw new RangeError('expected four tabs');
     await lesson.answer(host.quorate.start({ protocol: 'raft', voters: idsOf(tabs.slice(0, 3)) }));
     leaderOf(lesson, tabs.slice(0, 3));
     await lesson.answer(host.quorate.submit({ op: 'put', path: '/a', value: 1 }));
@@ -73,14 +76,14 @@ describe('voters that are gone while the voters change', () => {
     return { lesson, host, change, c, d, left: tabs.slice(0, 2) };
   }
 
-  test('the change ends as soon as one of them is back', async () => {
+  test('completes the reconfiguration as soon as one missing voter returns', async () => {
     const { lesson, host, change, d } = await stuck(33);
     d.open();
     expect(await change).toBe('ok');
     expect(await lesson.answer(host.quorate.submit({ op: 'get', path: '/a' }))).toMatchObject({ value: 1 });
   });
 
-  test('both sets are counted, and the best log of all that are left goes on', async () => {
+  test('reports that there is no majority, and keeps the data after an unsafe recovery', async () => {
     const { lesson, host, left } = await stuck(34);
     expect(waitsFor(host.quorate.status(), host.room.info().tabs)).toBe('no-majority');
     await lesson.answer(host.quorate.salvage());
@@ -89,8 +92,8 @@ describe('voters that are gone while the voters change', () => {
   });
 });
 
-describe('a tab that was removed', () => {
-  test('is let in again with its vote; before that it is reminded', async () => {
+describe('a removed tab', () => {
+  test('stays removed after a reload, and regains its vote when readmitted', async () => {
     const lesson = virtualClass(3, 35);
     const { host, tabs } = lesson;
     const mia = lesson.tab(2);
@@ -120,8 +123,8 @@ describe('a tab that was removed', () => {
   });
 });
 
-describe('a replica of PBFT that was cut off for some seconds', () => {
-  test('has left its primary alone, is said to wait for the next one, and takes part again then', async () => {
+describe('a PBFT replica that was partitioned for a few seconds', () => {
+  test('is reported as waiting alone for a view change, and participates again in the next view', async () => {
     const lesson = virtualClass(4, 36);
     const { host, tabs } = lesson;
     await lesson.answer(host.quorate.start({ protocol: 'pbft' }));
@@ -155,9 +158,9 @@ describe('a replica of PBFT that was cut off for some seconds', () => {
   });
 });
 
-describe('voters whose browsers have kept nothing', () => {
+describe('voters that lose their browser storage', () => {
   test.each([1, 2])(
-    '%i of three: they come back as new nodes, and get the votes back by one press',
+    '%i of three voters rejoin as new nodes and regain their votes in one action',
     async (lost) => {
       const lesson = virtualClass(3, 37);
       const { host, tabs } = lesson;
@@ -180,10 +183,10 @@ describe('voters whose browsers have kept nothing', () => {
   );
 });
 
-/** Lets time pass until it is so, with the calls of `window.quorate` that are under way. */
+/** Advances virtual time, letting pending `window.quorate` calls progress, until the condition is true. */
 async function comesTo(lesson: VirtualClass, isSo: () => boolean): Promise<void> {
   for (let turn = 0; !isSo(); turn += 1) {
-    if (turn > 6_000) throw new Error('it did not come to it within a minute');
+    if (turn > 6_000) throw new Error('the condition was not met within a minute');
     lesson.advance(10);
     await lesson.answer(Promise.resolve());
   }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { classCode, VirtualClass } from './virtual-class.js';
 
-test('where the Wi-Fi keeps devices apart, both sides read who can’t be reached, until there is a way', () => {
+test('both tabs list each other as unreachable under client isolation, until the network allows a link', () => {
   const lesson = new VirtualClass(2, 3, { names: ['Kim', 'Ada'] });
   lesson.network.isCut = () => true;
   const [host, ada] = [lesson.host, lesson.tab(1)];

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { haveAll } from './testing/lesson.js';
 import { virtualClass } from './virtual-class.js';
 
-describe('a class in virtual time', () => {
-  test('meets, runs Raft, and answers a put at every tab', async () => {
+describe('SimulatedRoom', () => {
+  test('connects five tabs, runs Raft and reads a written value at every tab', async () => {
     const lesson = virtualClass(5, 1);
     await lesson.answer(lesson.host.quorate.start({ protocol: 'raft' }));
     await lesson.answer(lesson.tab(3).quorate.submit({ op: 'put', path: '/a', value: 'kimchi' }));
@@ -14,7 +14,7 @@ describe('a class in virtual time', () => {
     lesson.until(() => new Set(lesson.tabs.map(({ quorate }) => quorate.status().digest)).size === 1);
   });
 
-  test('is seen by a page that only watches, and is no node', async () => {
+  test('lets a watch-only page observe the run without becoming a node', async () => {
     const lesson = virtualClass(3, 1, { names: ['Ada'] });
     const page = lesson.watch();
     await lesson.answer(lesson.host.quorate.start({ protocol: 'raft' }));
@@ -29,7 +29,7 @@ describe('a class in virtual time', () => {
     ]);
   });
 
-  test('tells who comes back to a room that has ended that it has, though introductions were stopped', async () => {
+  test('informs a returning tab that the room has ended, even if signaling was stopped', async () => {
     const lesson = virtualClass(3, 1);
     const [host, late] = [lesson.host, lesson.tab(2)];
     late.close();
@@ -40,7 +40,7 @@ describe('a class in virtual time', () => {
     lesson.until(() => late.over === 'ended');
   });
 
-  test('refuses what waits when the room ends, and what is asked afterwards', async () => {
+  test('rejects pending and later requests when the room ends', async () => {
     const lesson = virtualClass(3, 1);
     const { quorate } = lesson.host;
     await lesson.answer(quorate.start({ protocol: 'raft' }));
@@ -56,7 +56,7 @@ describe('a class in virtual time', () => {
     expect(await lesson.answer(say())).toMatchObject({ code: 'not-running' });
   });
 
-  test('tells a tab that it was removed, though that happened while its links came up again', async () => {
+  test('informs a tab of its removal even if it was reconnecting at the time', async () => {
     for (let waitMs = 1; waitMs <= 20; waitMs += 1) {
       const lesson = virtualClass(5, waitMs, { fullMeshMax: 3 });
       lesson.advance(4_000);
@@ -70,7 +70,7 @@ describe('a class in virtual time', () => {
     }
   });
 
-  test('starts a broadcast in a class that has more tabs than a run has voters', async () => {
+  test('runs a broadcast protocol in a room with more tabs than the voter limit', async () => {
     const lesson = virtualClass(10, 1);
     await lesson.answer(lesson.host.quorate.start({ protocol: 'gossip' }));
     expect(lesson.host.quorate.status().voters).toHaveLength(9);
@@ -78,7 +78,7 @@ describe('a class in virtual time', () => {
     haveAll(lesson, lesson.tabs, ['hello']);
   });
 
-  test('finds a host that was opened anew while its first page sleeps, though introductions were stopped', async () => {
+  test('reconnects to a host that reopens while its first page is frozen, even if signaling was stopped', async () => {
     const lesson = virtualClass(2, 1);
     const [host, other] = [lesson.host, lesson.tab(1)];
     await lesson.answer(host.quorate.stopIntroductions());
@@ -88,7 +88,7 @@ describe('a class in virtual time', () => {
     lesson.until(() => host.mesh.links().get(other.id)?.state === 'direct', 120_000);
   });
 
-  test('lets a student act as soon as their page says that they may', async () => {
+  test('accepts a student’s action as soon as the student’s page shows the new permission', async () => {
     for (let seed = 1; seed <= 12; seed += 1) {
       const lesson = virtualClass(3, seed);
       const [student, third] = [lesson.tab(1), lesson.tab(2)];

@@ -7,20 +7,23 @@ import { hostKeyOf } from '../room/index.js';
 import { VirtualServer } from './virtual-server.js';
 import { VirtualTab, type VirtualWorld } from './virtual-tab.js';
 
-/** The code of every class's room. */
+/** The room code of every simulated room. */
 export const classCode = 'maple-otter-42';
-/** Promises of `window.quorate` are answered within so many turns of their own once what they wait for is there. */
+/**
+ * Maximum number of microtask turns that a `window.quorate` promise needs to settle once its result is
+ * available.
+ */
 const turnsMax = 32;
 const stepMs = 10;
 
 export type VirtualClassOptions = Pick<VirtualWorld, 'fullMeshMax' | 'isFast' | 'onVersion'> & {
-  /** Names of the first tabs, all of them different. */
+  /** Unique names for the first tabs. The remaining tabs get default names. */
   readonly names?: readonly string[];
 };
 
 /**
- * A whole class in one process and in virtual time: production rooms, labs, hosts and protocols, each tab in a page of its own. The same
- * seed gives the same class, to the byte. The first tab is the host's.
+ * Simulates a whole room in one process and in virtual time. Each tab runs the production room, node worker,
+ * runtime and protocol code. The simulation is deterministic for a given seed. The first tab is the host.
  */
 export class VirtualClass {
   readonly clock: VirtualClock;
@@ -62,7 +65,7 @@ export class VirtualClass {
 
   tab(index: number): VirtualTab {
     const tab = this.tabs[index];
-    if (tab === undefined) throw new RangeError(`there are ${this.tabs.length} tabs, and no ${index}`);
+    if (tab === undefined) throw new RangeError(`there is no tab ${index}: the room has ${this.tabs.length} tabs`);
     return tab;
   }
 
@@ -70,7 +73,7 @@ export class VirtualClass {
     return this.tabs.filter(({ isOpen }) => isOpen);
   }
 
-  /** Opens a page that only watches: it is no node, and not among the tabs. */
+  /** Opens a watch-only page, which runs no node and is not included in `tabs`. */
   watch(): VirtualTab {
     const page = new VirtualTab('Watching', this.#world, true);
     page.open();
@@ -81,16 +84,16 @@ export class VirtualClass {
     this.clock.advance(ms);
   }
 
-  /** Lets time pass until it is so. Throws where it does not come to it within `mostMs`. */
+  /** Advances virtual time until the condition is true. Throws if that takes longer than `timeoutMs`. */
   until(isSo: () => boolean, mostMs = 60_000): void {
     const untilMs = this.clock.now() + mostMs;
     while (!isSo()) {
-      if (this.clock.now() >= untilMs) throw new Error(`it did not come to it within ${mostMs} ms`);
+      if (this.clock.now() >= untilMs) throw new Error(`the condition was not met within ${mostMs} ms`);
       this.clock.advance(stepMs);
     }
   }
 
-  /** Lets time pass until a call of `window.quorate` is answered. */
+  /** Advances virtual time until a promise from `window.quorate` settles, and returns its result. */
   async answer<Answer>(call: Promise<Answer>, mostMs = 60_000): Promise<Answer> {
     let isAnswered = false;
     const end = (): void => {
@@ -101,13 +104,13 @@ export class VirtualClass {
     for (;;) {
       for (let turn = 0; turn < turnsMax && !isAnswered; turn += 1) await undefined;
       if (isAnswered) return call;
-      if (this.clock.now() >= untilMs) throw new Error(`no answer within ${mostMs} ms`);
+      if (this.clock.now() >= untilMs) throw new Error(`the call did not settle within ${mostMs} ms`);
       this.clock.advance(stepMs);
     }
   }
 }
 
-/** A class of so many tabs, all of them open and linked to each other as far as rooms of this size are. */
+/** Creates a simulated room, opens all of its tabs, and advances time until every tab sees all the others. */
 export function virtualClass(tabs: number, seed: number, options?: VirtualClassOptions): VirtualClass {
   const made = new VirtualClass(tabs, seed, options);
   for (const tab of made.tabs) {

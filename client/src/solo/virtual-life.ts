@@ -1,14 +1,14 @@
 import type { Scheduler } from '../mesh/index.js';
 
 /**
- * One page's time within that of its class. While the page is frozen nothing of it runs, and what was due does so when it thaws; once
- * it has ended nothing of it ever does.
+ * The scheduler of one simulated page, backed by the room's virtual clock. While the page is frozen,
+ * callbacks are deferred until it thaws. After the page has ended, callbacks are discarded.
  */
 export class VirtualLife implements Scheduler {
   readonly #clock: Scheduler;
   #state: 'awake' | 'frozen' | 'ended' = 'awake';
   #held: (() => void)[] = [];
-  /** By how much its machine's date is wrong, in ms. */
+  /** Offset of this page's wall clock from the true time, in milliseconds. */
   aheadMs = 0;
 
   constructor(clock: Scheduler) {
@@ -45,7 +45,9 @@ export class VirtualLife implements Scheduler {
     this.#clock.soon(this.within(run));
   }
 
-  /** The same function, as far as this page still runs it. */
+  /**
+   * Wraps a callback so that it is deferred while the page is frozen and ignored after the page has ended.
+   */
   within<Given extends readonly unknown[]>(run: (...given: Given) => void): (...given: Given) => void {
     return (...given) => {
       if (this.#state === 'awake') run(...given);

@@ -3,37 +3,40 @@ import type { Member } from '@quorate/shared/wire';
 import type { RoomInfo } from '../api/types.js';
 import type { Scheduler } from '../mesh/index.js';
 
-/** How long a word of the server is on its way; the same for all, so that they stay in order. */
+/** Latency of messages from the server. It is constant so that messages stay in order. */
 const delayMs = 2;
-/** Somebody whose machine is gone without a word is still listed for so long. */
+/** How long a member stays listed after its machine disappears without closing the connection. */
 const noticedAfterMs = 20_000;
-/** Within so long a page finds a server that is back. */
+/** Maximum time that a page takes to reconnect after the server restarts. */
 const backWithinMs = 3_000;
 
-/** A lying server's list, made of the true one. */
+/** Turns the real member list into the list that a malicious server reports. */
 type Lie = (truth: readonly Member[]) => readonly Member[];
 
 /** A page's connection to the server. */
 export type VirtualSeat = {
   readonly member: Member;
-  /** Whether the page is still there. */
+  /** Whether the page is still open. */
   readonly isOpen: () => boolean;
   readonly onMembers: (members: readonly Member[]) => void;
   readonly onState: (state: RoomInfo['server']) => void;
 };
 
-/** The signaling server as a room sees it: who is there, and whether it can be heard. Signals go by the mesh's own relay. */
+/**
+ * Simulates the signaling server's member list and availability. Signals are carried separately, by the
+ * mesh's `VirtualRelay`.
+ */
 export class VirtualServer {
   readonly #clock: Scheduler;
   readonly #random: () => number;
-  /** In the order of joining. */
+  /** The connected members, in join order. */
   #seats = new Map<NodeId, VirtualSeat>();
   #isUp = true;
-  /** Tabs that it has not heard of since it was started, and that are on their way back. */
+  /** Members that have not yet reconnected since the server restarted. */
   #returning = new Map<NodeId, VirtualSeat>();
   #lie: Lie | null = null;
 
-  /** `random`: from 0 to 1. */
+  /** `random` returns a number between 0 and 1. */
   constructor(clock: Scheduler, random: () => number) {
     this.#clock = clock;
     this.#random = random;
@@ -43,7 +46,7 @@ export class VirtualServer {
     return this.#isUp;
   }
 
-  /** A page takes its node's seat; whoever had it before hears nothing any more. */
+  /** Adds a page as a member. An earlier connection with the same node id receives no further events. */
   join(seat: VirtualSeat): void {
     this.#seats.set(seat.member.nodeId, seat);
     this.#returning.delete(seat.member.nodeId);
@@ -51,7 +54,10 @@ export class VirtualServer {
     this.#tellMembers();
   }
 
-  /** A page has closed its connection, or its machine is gone without a word. */
+  /**
+   * Removes a member. If `isSilent` is set, the connection was not closed cleanly, and the member is removed
+   * only after a timeout.
+   */
   leave(seat: VirtualSeat, isSilent: boolean): void {
     if (this.#returning.get(seat.member.nodeId) === seat) this.#returning.delete(seat.member.nodeId);
     const go = (): void => {
@@ -67,7 +73,9 @@ export class VirtualServer {
     this.#tell(() => seat.onState('offline'));
   }
 
-  /** From now on it tells everybody this; null: the truth. */
+  /**
+   * Makes the server report a falsified member list to all pages. Pass null to report the real list again.
+   */
   tell(lie: Lie | null): void {
     this.#lie = lie;
     this.#tellMembers();
@@ -78,10 +86,10 @@ export class VirtualServer {
     for (const seat of this.#seats.values()) this.#tell(() => seat.onState('offline'));
   }
 
-  /** It remembers nothing: its members come back one by one. */
+  /** Restarts the server with an empty member list. Previous members reconnect after random delays. */
   start(): void {
     this.#isUp = true;
-    // Some may still be on their way back from the stop before.
+    // Some members may still be reconnecting after the previous restart.
     this.#returning = new Map([...this.#returning, ...this.#seats]);
     this.#seats = new Map();
     for (const [node, seat] of this.#returning)

@@ -31,12 +31,15 @@ import { VirtualLife } from './virtual-life.js';
 import type { VirtualSeat, VirtualServer } from './virtual-server.js';
 
 const noSecrets = { lies: noLies, answers: noAnswers };
-/** Within so long a page that wakes up finds out that another has become its node: its lease is renewed as often. */
+/**
+ * Maximum time that a thawed page takes to notice that another page has taken over its node. It equals the
+ * lease renewal interval.
+ */
 const learnsWithinMs = 2_000;
-/** Its goodbyes may take a moment. */
+/** Time allowed for a superseded page to shut down and close its connections. */
 const goneWithinMs = 5_000;
 
-/** Everything that all tabs of a class share. */
+/** The clock, network, server, disks and settings that all tabs of a simulated room share. */
 export type VirtualWorld = {
   readonly code: string;
   readonly seed: number;
@@ -45,17 +48,20 @@ export type VirtualWorld = {
   readonly relay: VirtualRelay;
   readonly server: VirtualServer;
   readonly disks: VirtualDisks;
-  /** The beginning of the host's id, as the link has it. */
+  /** The prefix of the host's node id, as it appears in an invitation link. */
   readonly hostKey: string | null;
-  /** Up to so many tabs each is linked to all; undefined: as live rooms do. */
+  /** Maximum number of tabs for which the room forms a full mesh. Defaults to the production value. */
   readonly fullMeshMax?: number | undefined;
-  /** Nobody measures what travels: it need not be short. */
+  /**
+   * Whether to use a faster but less compact trace encoding, for simulations that do not measure message
+   * sizes.
+   */
   readonly isFast?: boolean | undefined;
-  /** A version of the room document has come into force at a tab. */
+  /** Called when a tab adopts a new version of the room document. */
   readonly onVersion?: ((tab: VirtualTab, version: RoomVersion) => void) | undefined;
 };
 
-/** A tab's page while it is open. */
+/** The objects that exist only while a tab's page is open. */
 type OpenPage = {
   readonly life: VirtualLife;
   readonly events: EventTarget;
@@ -66,24 +72,27 @@ type OpenPage = {
   readonly seat: VirtualSeat;
 };
 
-/** A tab of a virtual class. Its identity, its disk and what it kept of the room outlive its pages, as in a browser's profile. */
+/**
+ * A browser tab in a simulated room. Its identity, disk and stored room state survive closing and reopening,
+ * as they do in a browser profile.
+ */
 export class VirtualTab {
   readonly name: string;
-  /** It is no node: it only watches. */
+  /** Whether the tab only watches the room and runs no node. */
   readonly isWatching: boolean;
-  /** Why the room is over for this tab; null while it is not. */
+  /** Why the tab's participation has ended, or null if it has not. */
   over: 'ended' | 'removed' | null = null;
   isHidden = false;
-  /** Whose traces its screen shows. */
+  /** The nodes whose traces this tab subscribes to. */
   shown: Parameters<Room['trace']['look']>[0] = 'nothing';
-  /** Its page goes on once it was removed, as no honest page does. */
+  /** Whether the page keeps running after the host has removed it, as a malicious client would. */
   isDefiant = false;
   readonly #world: VirtualWorld;
   #keys: StoredKeys;
   #id: NodeId;
   readonly #chance: RandomState;
   readonly #visibility = new Set<() => void>();
-  /** The newest version on its disk. */
+  /** The newest room document version in this tab's storage. */
   #version: RoomVersion | null = null;
   #inForce: RoomVersion | null = null;
   #tabs: readonly TabRecord[] = [];
@@ -92,7 +101,9 @@ export class VirtualTab {
   #profiles = 1;
   #aheadMs = 0;
   #page: OpenPage | null = null;
-  /** A page that was this node before and does not know yet that another has become it. */
+  /**
+   * A superseded page of this tab, which may not have noticed yet that a new page has taken over its node.
+   */
   #former: OpenPage | null = null;
   #haltedAtMs = Number.POSITIVE_INFINITY;
 
@@ -117,7 +128,7 @@ export class VirtualTab {
     return this.#page !== null && !this.#page.life.isAwake;
   }
 
-  /** The version of the room document that is in force at this tab's page, or that it keeps while it is closed. */
+  /** The room document version that the open page uses, or the stored version if the tab is closed. */
   get version(): RoomVersion | null {
     return this.#page === null ? this.#version : this.#inForce;
   }
@@ -126,7 +137,7 @@ export class VirtualTab {
     return this.#open.room;
   }
 
-  /** `window.quorate` of this tab. */
+  /** This tab's `window.quorate` API. */
   get quorate(): Quorate {
     return this.#open.quorate;
   }
@@ -140,7 +151,7 @@ export class VirtualTab {
     return this.#page;
   }
 
-  /** The first tab of a class opens the room. */
+  /** Creates and signs the initial room document, with this tab as the host. */
   found(): void {
     const { publicKey } = this.#keys;
     const signer: Signer = {
@@ -154,7 +165,10 @@ export class VirtualTab {
     });
   }
 
-  /** Opens the tab, or opens it again: then it is the same node, with what it had kept. Without its disk it is a new one. */
+  /**
+   * Opens or reopens the tab. A reopened tab is the same node with its stored state, unless its disk has been
+   * lost.
+   */
   open(): void {
     if (this.#page !== null) return;
     if (this.#generation > 0 && !this.#world.disks.has(this.id)) this.clearStorage();
@@ -184,7 +198,8 @@ export class VirtualTab {
     this.#page = { life, events, connections, mesh, room, quorate, seat };
     room.trace.look(this.shown);
     relay.cutOff.delete(this.id);
-    // A tab that has been seen in the room must be able to come back.
+    // Join only after the node's disk is open, so that a tab that others have seen can always rejoin as the
+    // same node.
     const enter = life.within(() => {
       quorate.attach(room);
       server.join(seat);
@@ -193,24 +208,24 @@ export class VirtualTab {
     else room.lab.opened(enter);
   }
 
-  /** The tab is closed: it can still say goodbye. */
+  /** Closes the tab gracefully: `pagehide` fires and the page can send its final messages. */
   close(): void {
     const page = this.#open;
     page.events.dispatchEvent(new Event('pagehide'));
-    // Messages at the end of the turn still go out.
+    // Let messages that are flushed at the end of the turn go out.
     this.#world.clock.run();
     this.#end(page, false);
     for (const connection of page.connections) connection.destroy();
   }
 
-  /** The tab's machine is gone, without a word. */
+  /** Simulates a sudden loss of the tab's machine. Peers and the server are not notified. */
   kill(): void {
     const page = this.#open;
     this.#end(page, true);
     for (const connection of page.connections) connection.vanish();
   }
 
-  /** The browser lets nothing of the page run until `thaw`. */
+  /** Suspends all of the page's callbacks until `thaw` is called, as a browser does with a frozen tab. */
   freeze(): void {
     this.#open.life.freeze();
   }
@@ -226,7 +241,10 @@ export class VirtualTab {
     });
   }
 
-  /** The room is opened once more while this page sleeps. On plain http its lease runs out, and the new page is this node from then on. */
+  /**
+   * Opens the room in a second page while the current page is frozen. Over plain HTTP the frozen page's lease
+   * expires, and the new page takes over the node.
+   */
   succeed(): void {
     if (!this.isFrozen) return;
     this.#endFormer();
@@ -236,7 +254,9 @@ export class VirtualTab {
     this.open();
   }
 
-  /** Whether a page that has learned that another is this node now goes on all the same. */
+  /**
+   * Whether a superseded page still runs its node or has live connections after its shutdown grace period.
+   */
   get isTwice(): boolean {
     if (this.#former === null || this.#world.clock.now() - this.#haltedAtMs < goneWithinMs) return false;
     const { room, connections } = this.#former;
@@ -254,7 +274,10 @@ export class VirtualTab {
     this.#haltedAtMs = Number.POSITIVE_INFINITY;
   }
 
-  /** Somebody clears the browser's storage while the tab is closed: it comes back as a new node that knows nothing. */
+  /**
+   * Simulates clearing the browser's storage while the tab is closed. The tab reopens as a new node without
+   * any state.
+   */
   clearStorage(): void {
     this.#world.disks.lose(this.id);
     this.#profiles += 1;
@@ -267,7 +290,7 @@ export class VirtualTab {
     this.over = null;
   }
 
-  /** By how much this machine's date is wrong from now on, in ms. */
+  /** Sets the offset of this machine's wall clock from the true time, in milliseconds. */
   setDate(aheadMs: number): void {
     this.#aheadMs = aheadMs;
     if (this.#page !== null) this.#page.life.aheadMs = aheadMs;
@@ -286,7 +309,7 @@ export class VirtualTab {
     this.#world.server.leave(seat, isSilent);
   }
 
-  /** Work on the browser's other threads takes a while, each time another one. */
+  /** Runs a callback after a short random delay, to simulate work on another browser thread. */
   #aMoment(life: VirtualLife, run: () => void): void {
     life.after(3 * this.#random(), run);
   }
@@ -362,7 +385,8 @@ export class VirtualTab {
           this.#inForce = version;
           this.#world.onVersion?.(this, version);
         }
-        // As the live page's storage does: it may be another page's by now.
+        // Never overwrite a newer version, which another page may have stored. The production storage behaves
+        // the same way.
         if (this.#version !== null && compareVersions(this.#version, version) > 0)
           return life.soon(() => done(null));
         this.#version = version;
@@ -374,7 +398,8 @@ export class VirtualTab {
       fullMeshMax,
       onOver: (why) => {
         this.over = why;
-        // As the live page does: who has ended the room stays, to tell those that come back later.
+        // Only a removed tab leaves, as in production. After the room ends, tabs stay connected to inform
+        // tabs that return later.
         if (why === 'removed' && !this.isDefiant)
           life.soon(() => {
             this.room.leave();

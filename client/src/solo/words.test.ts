@@ -4,7 +4,7 @@ import { virtualClass } from './virtual-class.js';
 
 const words = { about: 'What is for lunch?', ready: ['kimbap', 'pizza'], typing: false };
 
-test('the host says which words all can say by one press, and nobody else', async () => {
+test('only the host can set the preset messages, and an empty list is rejected', async () => {
   const lesson = virtualClass(3, 1);
   const { host, tabs } = lesson;
   await lesson.answer(host.quorate.setWords(words));
@@ -19,7 +19,7 @@ test('the host says which words all can say by one press, and nobody else', asyn
   });
 });
 
-test('who has no vote hears what all have said last, counted, and what each voter has come to', async () => {
+test('a non-voter sees the tally of each tab’s latest message and the state of every voter', async () => {
   const lesson = virtualClass(5, 1);
   const { host, tabs } = lesson;
   const voters = tabs.slice(0, 3).map(({ id }) => id);
@@ -41,7 +41,7 @@ test('who has no vote hears what all have said last, counted, and what each vote
   lesson.until(() => voters.every((id) => quorate.status().nodes[id]?.observation.leader));
 });
 
-test('the host hides a word from every screen, a latecomer’s too, until it shows it again, after a reload if need be', async () => {
+test('a hidden word stays hidden for all tabs, across late joins and a host reload, until it is shown again', async () => {
   const lesson = virtualClass(3, 1);
   const { host, tabs } = lesson;
   const isHidden = (word: string) => tabs.every(({ room }) => room.info().hiddenWords.includes(word));
@@ -57,7 +57,7 @@ test('the host hides a word from every screen, a latecomer’s too, until it sho
   lesson.until(() => late.room.info().hiddenWords.length === 0);
 });
 
-test('each hidden word is one, whatever is written in it, and mere signs are none', async () => {
+test('treats a hidden word with line breaks as one entry, and rejects punctuation-only words', async () => {
   const lesson = virtualClass(2, 1);
   const { quorate } = lesson.host;
   await lesson.answer(quorate.hideWord('a\n\nthe'));

@@ -2,7 +2,10 @@ import type { Reign } from '@quorate/shared/core';
 import type { Story } from './story.js';
 import type { Said } from './word.js';
 
-/** A word that is being agreed on, and how many agree, as far as each has heard who has accepted it: who has accepted it and is silent helps nobody. */
+/**
+ * A PBFT command in the prepare phase, with the lowest prepare count that any running replica reports for it.
+ * A replica that accepts the command but stays silent is not counted.
+ */
 export type Agreeing = {
   readonly word: Said;
   readonly reign: Reign;
@@ -10,7 +13,10 @@ export type Agreeing = {
   readonly seenMs: number;
 };
 
-/** The words on which nobody has carried out anything yet, by rising numbers: of each place what most agree on. */
+/**
+ * Returns the commands that no running replica has executed yet, ordered by sequence number. For each
+ * sequence number, it picks the proposal with the most prepares.
+ */
 export function agreeingOn({ proposals, members }: Story): readonly Agreeing[] {
   const shown = [...members.values()].flatMap(({ isUp, observation }) =>
     isUp && observation?.slots !== undefined ? [observation.slots] : [],

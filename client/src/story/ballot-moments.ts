@@ -4,7 +4,7 @@ import type { Story } from './story.js';
 
 type Note = Extract<TraceEvent, { readonly type: 'note' }>;
 
-/** What a note of single-decree Paxos makes people remember; null for nothing. */
+/** Converts a trace note from single-decree Paxos into a timeline event. Returns null for other notes. */
 export function ballotMoment(
   { members, moments }: Story,
   { node, code, data }: Note,
@@ -14,7 +14,7 @@ export function ballotMoment(
   const value = String(data['value']);
   switch (code) {
     case 'ballot-begun':
-      // Multi-Paxos says the same of who would lead.
+      // Multi-Paxos emits the same note when a node tries to become leader, so ignore it there.
       return [...members.values()].some(({ observation }) => observation?.detail['quorum'] !== undefined)
         ? { ...when, kind: 'asks', node, reign }
         : null;
@@ -22,7 +22,7 @@ export function ballotMoment(
     case 'value-bound':
       return { ...when, kind: 'proposes', node, reign, value, isBound: code === 'value-bound' };
     case 'chosen':
-      // Whoever learns it tells so.
+      // Every learner emits this note. Keep only the first.
       return moments.some(({ kind }) => kind === 'chosen')
         ? null
         : { ...when, kind: 'chosen', node: String(data['by']), reign, value };

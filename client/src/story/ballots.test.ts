@@ -14,7 +14,7 @@ const accepted = (ballot: number, text: string, by = 'a') =>
   });
 const chosen = (text: string) => node({ chosenValue: text, chosenBy: 'a', chosenDigest: text });
 
-test('a node tells what it has promised, accepted and learned', () => {
+test('reads the promised ballot, accepted value and chosen value from an observation', () => {
   expect(node({ promised: 3, accepted: 0 })).toEqual({
     promised: 3,
     accepted: null,
@@ -26,13 +26,13 @@ test('a node tells what it has promised, accepted and learned', () => {
   expect(accepted(4, 'red').accepted).toEqual({ ballot: 4, value: { text: 'red', by: 'a', digest: 'red' } });
 });
 
-test('votes are counted by ballot: the same value under two is accepted twice', () => {
+test('counts the votes for a value separately for each ballot', () => {
   expect(progressOf([node({}), node({})])).toEqual({ kind: 'nothing' });
   const nodes = [accepted(1, 'red'), accepted(5, 'blue'), accepted(5, 'blue'), accepted(6, 'blue')];
   expect(progressOf(nodes)).toMatchObject({ kind: 'accepted', ballot: 5, votes: 2, value: { text: 'blue' } });
 });
 
-test('what is chosen is told once, and two values where a liar had them chosen', () => {
+test('lists the chosen value once, or both values if a Byzantine node caused two to be chosen', () => {
   expect(progressOf([chosen('red'), chosen('red'), node({})])).toMatchObject({
     known: 2,
     values: [{ text: 'red' }],

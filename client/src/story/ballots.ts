@@ -1,21 +1,24 @@
 import type { Observation } from '@quorate/shared/core';
 
-/** A value as its node tells it. `digest` is the same for equal ones. */
+/** A Paxos value as a node reports it in its trace. Equal values have the same `digest`. */
 export type ToldValue = { readonly text: string; readonly by: string; readonly digest: string };
 
-/** The knowledge of a node of single-decree Paxos. */
+/** The state of one node in single-decree Paxos. */
 export type Ballots = {
-  /** It accepts nothing below this ballot; 0: it has promised none. */
+  /** The highest ballot that the node has promised, or 0 for none. The node rejects lower ballots. */
   readonly promised: number;
   readonly accepted: { readonly ballot: number; readonly value: ToldValue } | null;
   readonly chosen: ToldValue | null;
-  /** How many must accept a value under one ballot. */
+  /** Number of acceptors that must accept a value in one ballot for the value to be chosen. */
   readonly quorum: number;
-  /** Where proposers and acceptors are apart, the first accept nothing. */
+  /** False for a node that only proposes, when proposers and acceptors run on separate nodes. */
   readonly accepts: boolean;
 };
 
-/** Reads a node's ballots; of another protocol's node, nothing is promised and accepted. */
+/**
+ * Reads the Paxos state from a node's observation. Other protocols yield a state with nothing promised or
+ * accepted.
+ */
 export function ballotsOf({ detail }: Observation): Ballots {
   const accepted = toldValueOf(detail, 'accepted');
   return {
@@ -27,26 +30,32 @@ export function ballotsOf({ detail }: Observation): Ballots {
   };
 }
 
-/** The ballots of all nodes that tell of any. */
+/** Returns the Paxos state of every node that has reported an observation. */
 export function ballotsOfAll(nodes: readonly { readonly node: Told | undefined }[]): readonly Ballots[] {
   return nodes.flatMap(({ node }) => (node?.observation == null ? [] : [ballotsOf(node.observation)]));
 }
 
 type Told = { readonly observation: Observation | null };
 
-/** How far the decision is, by what all nodes tell. */
+/** How close single-decree Paxos is to choosing a value, according to the nodes' reports. */
 export type Progress =
   | { readonly kind: 'nothing' }
-  /** The value with the most votes under one ballot; of several the highest. */
+  /** The value with the most votes in a single ballot. The highest ballot wins a tie. */
   | {
       readonly kind: 'accepted';
       readonly value: ToldValue;
       readonly ballot: number;
       readonly votes: number;
-      /** Others have accepted it under lower ballots: it may have been chosen by them, and is proposed again. */
+      /**
+       * True if other acceptors accepted the same value in a lower ballot. The value may have been chosen
+       * then, and is being proposed again.
+       */
       readonly isAgain: boolean;
     }
-  /** So many know it; `values` are several only where somebody lies. */
+  /**
+   * `learnerCount` nodes have learned the chosen value. There are several `values` only if a node is
+   * Byzantine.
+   */
   | { readonly kind: 'chosen'; readonly values: readonly ToldValue[]; readonly known: number };
 
 export function progressOf(nodes: readonly Ballots[]): Progress {
@@ -68,7 +77,7 @@ export function progressOf(nodes: readonly Ballots[]): Progress {
   return most ?? { kind: 'nothing' };
 }
 
-/** The same value of the same node. */
+/** Returns whether two values have the same digest and the same proposer. */
 export function isSame(one: ToldValue, other: ToldValue): boolean {
   return one.by === other.by && one.digest === other.digest;
 }

@@ -3,7 +3,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import type { Moment, When } from './moments.js';
 import type { Story } from './story.js';
 
-/** What somebody said to all, in that life of theirs, and who has it. */
+/** A broadcast message, with its sender, the sender's incarnation and the nodes that have delivered it. */
 export type Broadcast = {
   readonly origin: NodeId;
   readonly life: number;
@@ -11,10 +11,12 @@ export type Broadcast = {
   readonly at: ReadonlySet<NodeId>;
 };
 
-/** Broadcasts that are remembered; nobody counts more. */
+/** Maximum number of broadcasts to track. The oldest are evicted first. */
 const broadcastsMax = 64;
 
-/** The story after a node has delivered a broadcast, and what people remember of that. */
+/**
+ * Applies a `delivery` trace event. Returns the updated narration and the resulting timeline event, if any.
+ */
 export function hearDelivery(
   story: Story,
   event: Extract<TraceEvent, { readonly type: 'delivery' }>,
@@ -24,7 +26,8 @@ export function hearDelivery(
   const { members, broadcasts } = story;
   const name = broadcastName(event);
   const known = broadcasts.get(name);
-  // What is decided is delivered, too: that is no broadcast, and whoever has delivered this in an earlier life has had it.
+  // Ignore deliveries from consensus protocols, which also deliver committed commands, and messages that the
+  // node already delivered in an earlier incarnation.
   const isOther = ![...members.values()].some(({ role }) => role === 'member');
   if (isOther || known?.at.has(node) === true || (known === undefined && event.isRecovered))
     return [story, null];

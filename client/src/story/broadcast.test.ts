@@ -7,19 +7,23 @@ import { type Truth, tellSeeds } from './testing/simulated.js';
 const isFull = process.env['QUORATE_FULL'] === '1';
 
 test.each(runnableProtocols('broadcast'))(
-  '%s: each headline holds, as long as it stands, against what the nodes themselves are',
+  '%s: every broadcast headline matches the actual state of the simulated nodes',
   (name) => {
     const told = new Set<string>();
-    /** Who has had something of whom, in any life: a node that is back counts anew. */
+    /**
+     * Pairs of receiver and sender with at least one delivery in any incarnation. A restarted node resets its
+     * own counters.
+     */
     const had = new Set<string>();
-    /** Who was said never to get something, by seed and text. */
+    /** The nodes predicted never to deliver a message, keyed by seed and text. */
     const never = new Map<string, readonly NodeId[]>();
     tellSeeds(name, isFull ? 200 : 2, ({ seed, story, when, recent, underWay }) => {
       const spreading = { protocol: name, underWay };
       const headline = broadcastHeadline(story, spreading, when.seenMs);
       told.add(headline.kind);
       const { members, broadcasts } = story;
-      // Later on a node's own counts don't say which ones it has.
+      // With several broadcasts or a restart, a node's counters no longer show which messages it has
+      // delivered.
       const isOnly = broadcasts.size === 1 && [...members.values()].every(({ life }) => life === 1);
       for (const [node, state] of recent.at(-1)?.nodes ?? [])
         for (const origin of members.keys())

@@ -3,33 +3,49 @@ import type { Broadcast } from './broadcast-moments.js';
 import { type Lives, livesIn, newsMs } from './headline.js';
 import type { Story } from './story.js';
 
-/** What to say of a broadcast. `has` and `of` count those that run: who have it, and all. */
+/**
+ * The headline for a broadcast protocol. `of` is the number of running nodes, and `has` is how many of them
+ * have delivered the message.
+ */
 export type BroadcastHeadline =
   | { readonly kind: 'nothing' }
   | (Pick<Broadcast, 'origin' | 'text'> & { readonly has: number; readonly of: number } & (
         | { readonly kind: 'all-have' }
-        /** `isGone`: its sender has crashed, and some may still get it. */
+        /**
+         * The message is still spreading. If `isSenderDown`, its sender has crashed, but some nodes may yet
+         * receive it.
+         */
         | { readonly kind: 'spreads'; readonly isGone: boolean }
-        /** Its sender is gone, and nobody else passes it on. */
+        /**
+         * The sender has crashed and no other node relays the message, so some nodes will never deliver it.
+         */
         | { readonly kind: 'half-way' }
       ))
   | (Lives & { readonly up: number });
 
-/** What runs, and messages that have not landed yet. */
+/** The name of the running protocol and the messages that are still in flight. */
 export type Spreading = {
   readonly protocol: string | null;
   readonly underWay: ReadonlyMap<MessageId, unknown>;
 };
 
-/** Whether nobody but its sender passes a message on. */
+/**
+ * Returns whether only the original sender transmits a message in this protocol, as in best-effort broadcast.
+ */
 export function tellsAlone(protocol: string | null | undefined): boolean {
   return protocol === 'best-effort';
 }
 
-/** After a sender has crashed, its last messages take so long to be heard of: ms of this tab's clock. */
+/**
+ * How long to wait after a sender crashes for its last messages to appear in the trace, in ms on this tab's
+ * clock.
+ */
 const lastWordsMs = 1_000;
 
-/** How many have the last thing that was said; who has crashed or is back, while that is news. `nowMs`: this tab's clock. */
+/**
+ * Returns the headline for a broadcast run: a recent crash or restart, or else how many nodes have delivered
+ * the latest message. `nowMs` is on this tab's clock.
+ */
 export function broadcastHeadline(story: Story, spreading: Spreading, nowMs: number): BroadcastHeadline {
   const { members, broadcasts, moments } = story;
   const running = [...members].flatMap(([node, { isUp }]) => (isUp ? [node] : []));
@@ -53,7 +69,10 @@ export function broadcastHeadline(story: Story, spreading: Spreading, nowMs: num
   return { kind: 'spreads', ...counted, isGone: members.get(counted.origin)?.isUp === false };
 }
 
-/** Whether somebody who runs will never have it, as far as anybody can know: its sender has crashed since, and all that it had sent has landed. */
+/**
+ * Returns whether some running node will never deliver the broadcast: the protocol does not relay, the sender
+ * has crashed, and none of the sender's messages is still in flight.
+ */
 export function isLeftHalfWay(
   { members, moments }: Story,
   { origin, life, at }: Broadcast,

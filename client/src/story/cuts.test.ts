@@ -6,7 +6,7 @@ import { hear, type Story } from './story.js';
 
 const voters = ['a', 'b', 'c', 'd', 'e'];
 
-/** Both ways, as `ab cde`; one way, as `a>b`. */
+/** Builds cut links from a short notation: `ab cde` cuts both directions and `a>b` cuts one. */
 function cut(...what: readonly string[]): CutLinks {
   return what.flatMap((each) => {
     const [left = '', right = ''] = each.split(/[ >]/);
@@ -15,7 +15,7 @@ function cut(...what: readonly string[]): CutLinks {
   });
 }
 
-test('a cut says who is away, into how many parts it has cut them, or which link it is, and which way', () => {
+test('classifies cut links as an isolated minority, several partitions, one link or several links', () => {
   expect(partingOf(cut('ab cde'), voters)).toEqual({ kind: 'away', nodes: ['a', 'b'] });
   expect(partingOf(cut('ab cde', 'cd e'), voters)).toEqual({ kind: 'parts', count: 3 });
   expect(partingOf(cut('ab cd'), ['a', 'b', 'c', 'd'])).toEqual({ kind: 'parts', count: 2 });
@@ -25,7 +25,10 @@ test('a cut says who is away, into how many parts it has cut them, or which link
   expect(partingOf([], voters)).toEqual({ kind: 'none' });
 });
 
-/** What nodes tell, one after the other, and the moments that come of it: when, and how many links are cut then. */
+/**
+ * Returns `emit`, which applies a trace event for each given node, and `timeline`, which lists each timeline
+ * event's time with its number of cut links or its kind.
+ */
 function teller() {
   const envelope = { run: 'r', instance: 'server', seq: 1, count: 1, clock: 1, wallMs: 0, life: 1 };
   let story: Story = noStory;
@@ -39,7 +42,7 @@ function teller() {
   return { tell, told };
 }
 
-test('a partition is one moment, once most know of it, and who hears of it late adds none', () => {
+test('records a partition once, when a majority of nodes has reported it, and ignores late reports', () => {
   const { tell, told } = teller();
   const links = cut('ab cde');
   tell(1, 'ab', { type: 'cuts', links });
@@ -48,7 +51,7 @@ test('a partition is one moment, once most know of it, and who hears of it late 
   tell(3, 'd', { type: 'cuts', links });
   expect(told()).toEqual([[2, 12]]);
   tell(4, 'abcd', { type: 'cuts', links: [] });
-  // It slept all the while.
+  // Node e was suspended during the partition and reports it late.
   tell(5, 'e', { type: 'cuts', links });
   tell(6, 'e', { type: 'cuts', links: [] });
   expect(told()).toEqual([
@@ -57,7 +60,7 @@ test('a partition is one moment, once most know of it, and who hears of it late 
   ]);
 });
 
-test('links to somebody who is down are mended without a moment; cut once more, they are one', () => {
+test('records no event when links to a crashed node heal, but records one when they are cut again', () => {
   const { tell, told } = teller();
   const links = cut('a cde');
   tell(1, 'abcde', { type: 'cuts', links });

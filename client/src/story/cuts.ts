@@ -4,13 +4,16 @@ import { groupsOf } from './islands.js';
 import type { Moment, When } from './moments.js';
 import type { Story } from './story.js';
 
-/** Links that are cut, each in one direction. */
+/** A list of directed links that are cut. */
 export type CutLinks = Extract<TraceEvent, { readonly type: 'cuts' }>['links'];
 
-/** Which links are cut, as each node has last said, and in which life. */
+/** The cut links that each node last reported, with the incarnation that made the report. */
 export type Cuts = ReadonlyMap<NodeId, { readonly life: number; readonly links: CutLinks }>;
 
-/** The links that are cut, by what most of those who run say; null while nobody has most behind them. Whoever hears of it late has nothing new to say. */
+/**
+ * Returns the set of cut links that a majority of the running nodes report, or null if no set has a majority.
+ * A node that learns of a cut late therefore does not change the result.
+ */
 export function cutLinks({ members, cuts }: Pick<Story, 'members' | 'cuts'>): CutLinks | null {
   const running = [...members].filter(([, { isUp }]) => isUp);
   const told = running.map(([node, { life }]) => {
@@ -20,7 +23,10 @@ export function cutLinks({ members, cuts }: Pick<Story, 'members' | 'cuts'>): Cu
   return told.find((one) => told.filter((other) => areSame(one, other)).length * 2 > told.length) ?? null;
 }
 
-/** The moment at which other links are cut than before; null for none. A link to somebody who is down is mended for nobody. */
+/**
+ * Returns a timeline event if the set of cut links has changed, or null otherwise. Healing a link to a
+ * crashed node does not count as a change.
+ */
 export function cutMoment({ members, cut }: Story, links: CutLinks, when: When): Moment | null {
   const isIn = (all: CutLinks, [from, to]: CutLinks[number]): boolean =>
     all.some(([a, b]) => a === from && b === to);
@@ -33,16 +39,16 @@ export function areSame(one: CutLinks, other: CutLinks): boolean {
   return one.join() === other.join();
 }
 
-/** What cuts have made of the voters. */
+/** Describes how the cut links divide the voters. */
 export type Parting =
   | { readonly kind: 'none' }
-  /** These reach each other alone. */
+  /** A minority of `nodes` is partitioned from the rest. */
   | { readonly kind: 'away'; readonly nodes: readonly NodeId[] }
-  /** So many groups, none of which is the rest. */
+  /** The voters are split into `count` groups: either more than two, or two of equal size. */
   | { readonly kind: 'parts'; readonly count: number }
-  /** One link, in one direction or both. */
+  /** A single link is cut, in one direction or both. */
   | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId; readonly isBoth: boolean }
-  /** Several links, though a way is left between all. */
+  /** Several links are cut, but all voters are still connected by some path. */
   | { readonly kind: 'links' };
 
 export function partingOf(links: CutLinks, voters: readonly NodeId[]): Parting {

@@ -6,7 +6,7 @@ import { type Truth, tellSeeds } from './testing/simulated.js';
 
 const isFull = process.env['QUORATE_FULL'] === '1';
 
-test('paxos: each headline holds, as long as it stands, against what the nodes themselves are', () => {
+test('every Paxos headline matches the actual state of the simulated nodes', () => {
   const told = new Set<string>();
   tellSeeds('paxos', isFull ? 200 : 6, ({ seed, story, when, voters, recent }) => {
     const quorum = { voters, needed: majority(voters.length) };

@@ -3,10 +3,10 @@ import { type Ballots, ballotsOf, isSame, type ToldValue } from './ballots.js';
 import { type Lives, livesIn, newsMs, type Quorum } from './headline.js';
 import type { Story } from './story.js';
 
-/** How far the highest ballot is; or, where nobody proposes now, what is accepted, if anything is. */
+/** The progress of the highest ballot or, if no node is proposing, the value accepted so far (if any). */
 type UnderWay =
   | { readonly kind: 'nothing' }
-  /** `over`: whose older ballot they heed no more. */
+  /** Phase 1. `preempted` is the proposer whose lower ballot the acceptors now reject. */
   | {
       readonly kind: 'asks';
       readonly node: NodeId;
@@ -14,7 +14,10 @@ type UnderWay =
       readonly promises: number;
       readonly over: NodeId | null;
     }
-  /** `isBound`: somebody had accepted it already, so it had to be this one. */
+  /**
+   * Phase 2. `isBound` means that an acceptor had already accepted this value, so the proposer had to adopt
+   * it.
+   */
   | {
       readonly kind: 'proposes';
       readonly node: NodeId;
@@ -25,7 +28,10 @@ type UnderWay =
     }
   | { readonly kind: 'accepted'; readonly value: string };
 
-/** What to say of single-decree Paxos. `of`: those who accept, of whom it takes `needed`; counted are those that run. */
+/**
+ * The headline for single-decree Paxos. There are `of` acceptors, and `needed` of them form a quorum. The
+ * other counts include running nodes only.
+ */
 export type DecisionHeadline = { readonly of: number; readonly needed: number } & (
   | UnderWay
   | { readonly kind: 'too-few'; readonly up: number }
@@ -36,8 +42,9 @@ export type DecisionHeadline = { readonly of: number; readonly needed: number } 
 type Acceptor = { readonly node: NodeId; readonly isUp: boolean; readonly ballots: Ballots | null };
 
 /**
- * Who has crashed or is back, while that is the last news; what is chosen, for good; else what keeps everybody from choosing, or how far the
- * highest ballot is. `nowMs`: this tab's clock.
+ * Returns the headline for single-decree Paxos. In order of priority, it reports a recent crash or restart,
+ * the chosen value, the lack of a quorum, or the progress of the highest ballot. `nowMs` is on this tab's
+ * clock.
  */
 export function decisionHeadline(story: Story, quorum: Quorum, nowMs: number): DecisionHeadline {
   const acceptors = acceptorsOf(story, quorum);
@@ -49,12 +56,12 @@ export function decisionHeadline(story: Story, quorum: Quorum, nowMs: number): D
   const state = chosen === null ? underWay(story, quorum) : null;
   const last = story.moments.at(-1);
   const lives = nowMs - (last?.seenMs ?? 0) < newsMs ? livesIn(story, last) : null;
-  // What a crash has left half way says more than the crash.
+  // A value that a crashed proposer left accepted but not chosen matters more than the crash itself.
   if (lives !== null && (up >= needed || chosen !== null) && state?.kind !== 'accepted')
     return { ...counts, ...lives, up, chosen: chosen?.text ?? null };
   if (chosen !== null) {
     const { text: value, by } = chosen;
-    // A majority has accepted it, whoever of them runs now.
+    // A majority accepted the value, even if some of those acceptors are down now.
     const votes = Math.max(needed, accepted.filter((each) => isSame(each.value, chosen)).length);
     return { ...counts, kind: 'chosen', value, by, votes };
   }
@@ -83,7 +90,7 @@ function underWay(story: Story, quorum: Quorum): UnderWay {
   return { kind: 'asks', node, ballot, promises, over: older?.node ?? null };
 }
 
-/** What some node knows to be chosen, whether it still runs or not. */
+/** Returns the chosen value if any node, running or crashed, has learned it. Returns null otherwise. */
 export function chosenIn({ members }: Pick<Story, 'members'>): ToldValue | null {
   for (const { observation } of members.values()) {
     const chosen = observation === null ? null : ballotsOf(observation).chosen;
@@ -92,7 +99,7 @@ export function chosenIn({ members }: Pick<Story, 'members'>): ToldValue | null 
   return null;
 }
 
-/** The voters that accept: all, but where proposers are apart. */
+/** Returns the voters that act as acceptors, which excludes proposer-only nodes. */
 function acceptorsOf({ members }: Story, { voters }: Quorum): readonly Acceptor[] {
   return voters.flatMap((node) => {
     const member = members.get(node);
@@ -101,7 +108,7 @@ function acceptorsOf({ members }: Story, { voters }: Quorum): readonly Acceptor[
   });
 }
 
-/** Those that accept and run, as far as they have told of their ballots. */
+/** Returns the running acceptors that have reported their Paxos state. */
 export function runningIn(
   story: Story,
   quorum: Quorum,
@@ -113,7 +120,7 @@ export function runningIn(
 
 type Proposer = { readonly node: NodeId; readonly role: string; readonly ballot: number };
 
-/** Those that run and have a ballot under way, the highest first. */
+/** Returns the running proposers that have a ballot in progress, highest ballot first. */
 function proposersOf({ members }: Story): readonly Proposer[] {
   return [...members]
     .filter(([, { isUp, role }]) => isUp && (role === 'preparing' || role === 'proposing'))

@@ -16,19 +16,19 @@ function storyOf(members: { readonly [node: string]: readonly [role: string, rei
   return { ...noStory, members: new Map(all) };
 }
 
-test('a leader that is silent leads no more once others ask for the votes of a newer term', () => {
+test('reports an election instead of the old leader once there is a candidate in a newer term', () => {
   const story = storyOf({ n1: ['leader', 5], n2: ['candidate', 7], n3: ['follower', 7] });
   expect(headlineOf(story, quorum, lateMs)).toEqual({ kind: 'asks', nodes: ['n2'], reign: 7 });
 });
 
-test('nobody misses a node that has lost its vote', () => {
+test('does not report the crash of a node that is no longer a voter', () => {
   const story = storyOf({ n1: ['leader', 5], n2: ['follower', 5], n3: ['follower', 5], n4: ['follower', 5] });
   const gone = hearEnd(story, 'n4', { atMs: 0, seenMs: 0 });
   expect(headlineOf(gone, { voters: [...voters, 'n4'], needed: 3 }, lateMs)?.kind).toBe('crashed');
   expect(headlineOf(gone, quorum, lateMs)?.kind).toBe('leads');
 });
 
-test('what was struck out stands for its time, though the same word is decided at once', () => {
+test('keeps an overwritten entry in the headline for the hold time even if its retry commits at once', () => {
   const observation = { firstIndex: 1, lastIndex: 0, commitIndex: 0 } as Observation;
   const story = storyOf({ n1: ['leader', 5], n2: ['follower', 5], n3: ['follower', 5] });
   const n3 = { life: 1, isUp: true, role: 'follower', reign: 5, observation };

@@ -5,22 +5,25 @@ import type { Told } from './proposals.js';
 import { isLeading, isRetried, type Story } from './story.js';
 import { hasWord, isSameRequest, type Said, type Word } from './word.js';
 
-/** Who votes in the run, and how many of them it takes. */
+/** The voters of a run and the number of them that form a quorum. */
 export type Quorum = { readonly voters: readonly NodeId[]; readonly needed: number };
 
-/** The one sentence above everything, with what its reason tells. `up`: voters that run; `holders`: those that have the word. */
+/**
+ * The one-sentence summary shown at the top of the screen, with the data for its explanation. `up` counts the
+ * running voters, and `holders` counts the voters that store the entry.
+ */
 export type Headline =
   | { readonly kind: 'leads'; readonly node: NodeId; readonly reign: number; readonly votes: number }
-  /** `stale` led before, and has not heard of the newer reign. */
+  /** Two nodes act as leader: `stale` is the old leader, which has not yet learned of the newer epoch. */
   | { readonly kind: 'two-lead'; readonly node: NodeId; readonly reign: number; readonly stale: NodeId }
   | { readonly kind: 'too-few'; readonly up: number }
   | { readonly kind: 'nobody-leads'; readonly crashed: NodeId | null }
-  /** Raft: they ask for the votes of one term. */
+  /** Raft: `nodes` are candidates in the same term. */
   | { readonly kind: 'asks'; readonly nodes: readonly NodeId[]; readonly reign: number }
   | { readonly kind: 'waits'; readonly word: Word; readonly holders: number }
-  /** So many agree with it, where a leader is not believed. */
+  /** PBFT: a command is in the prepare phase and has `prepareCount` prepares. */
   | { readonly kind: 'agreeing'; readonly word: Said; readonly agree: number }
-  /** `node` has told two others different things. */
+  /** `node` has equivocated: it sent conflicting proposals to two other nodes. */
   | { readonly kind: 'two-stories'; readonly node: NodeId; readonly told: readonly [Told, Told] }
   /** `isRetry`: an earlier entry with the same command was overwritten. */
   | {
@@ -33,31 +36,35 @@ export type Headline =
   | { readonly kind: 'struck'; readonly word: Word; readonly node: NodeId; readonly isRetried: boolean }
   | (Lives & { readonly up: number });
 
-/** Who has crashed, or is back. */
+/** A group of nodes that have crashed or restarted. */
 export type Lives = { readonly kind: 'crashed' | 'back'; readonly nodes: readonly NodeId[] };
 
-/** For so long a new leader is news, and a word may be under way before it is said to wait: ms as people count them. */
+/**
+ * How long an event such as a new leader stays in the headline, and how long an entry may be uncommitted
+ * before the headline reports it as waiting, in real-time ms.
+ */
 export const newsMs = 6_000;
 
 /**
- * What to say of a story now: a new leader, as long as that is news; what keeps everybody from deciding anything; else what came last and is
- * still so. `nowMs`: this tab's clock. Null while there is nothing to tell.
+ * Returns the current headline for a log-based protocol, or null if there is nothing to report. In order of
+ * priority, it reports a newly elected leader, a condition that blocks all commits, or the latest event that
+ * still applies. `nowMs` is on this tab's clock.
  */
 export function headlineOf(told: Story, { voters, needed }: Quorum, nowMs: number): Headline | null {
-  // Who has lost its vote is missed by nobody.
+  // Ignore nodes that are no longer voters.
   const members = new Map([...told.members].filter(([node]) => voters.includes(node)));
   const story = { ...told, members };
   const leaders = leadersOf(story);
   const up = voters.filter((node) => story.members.get(node)?.isUp).length;
   const begun = story.moments.findLast((moment) => moment.kind === 'leads' && moment.node === leaders[0]);
-  // Two leaders are what to look at until one of them has something decided.
+  // Keep showing two rival leaders until one of them commits an entry.
   const isOpen = leaders.length > 1 && story.moments.at(-1)?.kind !== 'decided';
   if (begun !== undefined && (isOpen || nowMs - begun.seenMs < newsMs)) return leadersNow(story, leaders);
   if (story.members.size > 0 && up < needed) return { kind: 'too-few', up };
   const [leader] = leaders;
   if (leader === undefined) return nobodyLeads(story);
   const asking = asksOf(story);
-  // A majority has missed the leader, whatever it believes: its phone is locked.
+  // An election in a newer term overrides a node that still reports itself as leader, such as a locked phone.
   if (asking !== null && asking.reign > (members.get(leader)?.reign ?? 0)) return asking;
   const late = [...story.waiting.values()].findLast(
     (word) => nowMs - word.seenMs >= newsMs && isHeld(story, word),
@@ -93,8 +100,8 @@ export function headlineOf(told: Story, { voters, needed }: Quorum, nowMs: numbe
 }
 
 /**
- * What came last and is still so. What was struck out stands for its time: as a rule it is asked for again at once, and that it is decided then says
- * nothing of what became of it before.
+ * Returns the latest timeline event that still applies. A recent overwrite takes priority over the commit
+ * that follows it: the client usually retries at once, and the commit would hide the overwrite.
  */
 function newsOf(story: Story, leaders: readonly NodeId[], nowMs: number): Moment | undefined {
   const stand = story.moments.filter((moment) => isSo(story, leaders, moment));
@@ -103,7 +110,7 @@ function newsOf(story: Story, leaders: readonly NodeId[], nowMs: number): Moment
   return last?.kind === 'decided' && isNews ? before : last;
 }
 
-/** Those who believe that they lead, the newest reign first. */
+/** Returns the running nodes that consider themselves leader, newest epoch first. */
 export function leadersOf({ members }: Story): readonly NodeId[] {
   const leading = [...members].filter(([, member]) => isLeading(member));
   return leading.sort(([, a], [, b]) => b.reign - a.reign).map(([node]) => node);
@@ -114,7 +121,7 @@ function leadersNow({ members, votes }: Story, [node, stale]: readonly NodeId[])
   const reign = members.get(node)?.reign ?? 0;
   if (stale !== undefined && (members.get(stale)?.reign ?? 0) < reign)
     return { kind: 'two-lead', node, reign, stale };
-  // Its own vote is told by nobody.
+  // The trace does not record the leader's vote for itself, so add it here.
   return { kind: 'leads', node, reign, votes: new Set(votes.get(`${node}/${reign}`)).add(node).size };
 }
 
@@ -137,7 +144,10 @@ function nobodyLeads(story: Story): Headline | null {
   return { kind: 'nobody-leads', crashed: members.get(leader ?? '')?.isUp === false ? leader : null };
 }
 
-/** Those who crashed at a moment, or came back, and are so still; null for none. */
+/**
+ * Returns the nodes of a crash or restart event that are still down or still up, respectively. Returns null
+ * if there are none.
+ */
 export function livesIn({ members }: Story, moment: Moment | undefined): Lives | null {
   if (moment?.kind !== 'crashed' && moment?.kind !== 'back') return null;
   const { kind } = moment;
@@ -146,7 +156,10 @@ export function livesIn({ members }: Story, moment: Moment | undefined): Lives |
   return nodes.length === 0 ? null : { kind, nodes };
 }
 
-/** Whether what happened is still so: nothing is said of who has come back that they crashed. */
+/**
+ * Returns whether a timeline event still describes the cluster. For example, a crash no longer does once the
+ * node has restarted.
+ */
 export function isSo(story: Story, [leader]: readonly NodeId[], moment: Moment): boolean {
   const { members } = story;
   switch (moment.kind) {
@@ -163,12 +176,14 @@ export function isSo(story: Story, [leader]: readonly NodeId[], moment: Moment):
     case 'two-stories':
       return true;
     default:
-      // There is no leader where these happen.
+      // The remaining kinds of event never appear in the headline of a leader-based protocol.
       return false;
   }
 }
 
-/** Voters that have the word: what a snapshot covers is decided, and there. */
+/**
+ * Counts the voters that store the entry. An index that a snapshot covers is committed and counts as stored.
+ */
 function holdersOf({ members }: Story, voters: readonly NodeId[], word: Word): number {
   return voters.filter((node) => {
     const observation = members.get(node)?.observation ?? null;
@@ -176,7 +191,7 @@ function holdersOf({ members }: Story, voters: readonly NodeId[], word: Word): n
   }).length;
 }
 
-/** Somebody who runs has it, and may still have it decided. */
+/** Returns whether a running node stores the entry, so that it can still be committed. */
 function isHeld({ members }: Story, word: Word): boolean {
   return [...members.values()].some(
     ({ isUp, observation }) => isUp && observation !== null && hasWord(observation, word) === true,

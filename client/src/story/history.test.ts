@@ -54,7 +54,7 @@ const words = [
   [5, 2, 'bulgogi'],
 ] as const;
 
-test('what all have stands once, then a branch for each side, as far as each of it is', () => {
+test('merges divergent logs into a common prefix and one branch per side, listing the nodes that are behind', () => {
   const old = { log: [1, 1, 1, 1], commit: 3 };
   const story = storyOf(
     {
@@ -71,7 +71,7 @@ test('what all have stands once, then a branch for each side, as far as each of 
   expect(branches.map(shown)).toEqual(['pizza? at ab', '| bulgogi✓ at cd, not yet e']);
 });
 
-test('without a fork the words that wait stand apart, and with none there is the beginning alone', () => {
+test('puts uncommitted entries in a single branch when logs agree, and has no branch when all are committed', () => {
   const nodes = { a: { log: [1, 1, 1, 1], commit: 2 }, b: { log: [1, 1, 1], commit: 2 } };
   const { beginning, branches } = historyOf(storyOf(nodes, words), ['a', 'b']);
   expect([said(beginning), ...branches.map(shown)]).toEqual(['| kimbap✓', 'tea? pizza? at a, not yet b']);
@@ -79,7 +79,7 @@ test('without a fork the words that wait stand apart, and with none there is the
   expect(historyOf(storyOf(calm, words), ['a', 'b'])).toMatchObject({ branches: [] });
 });
 
-test('entries without words part nobody, nor does what a crash took before it was on disk', () => {
+test('creates no branch for internal entries or for entries that a crash lost before they reached the disk', () => {
   const wordless = { a: { log: [1, 1, 1, 1], commit: 3 }, b: { log: [1, 1, 1, 2], commit: 4 } };
   expect(historyOf(storyOf(wordless, words.slice(0, 2)), ['a', 'b']).branches).toEqual([]);
   const story = storyOf({ ...wordless, a: { ...wordless.a, isUp: false } }, words);

@@ -2,39 +2,48 @@ import { type Index, type NodeId, type Observation, type Reign, reignAt } from '
 import type { Member, Story } from './story.js';
 import { isSameRequest, type Word } from './word.js';
 
-/** A word in its place, or so many entries in a row that have none: a leader's first, the opening of a session. */
+/**
+ * Part of a log for display: either one entry with a user's command, or `count` consecutive internal entries,
+ * such as a leader's no-op or the opening of a session.
+ */
 export type Piece =
   | { readonly kind: 'word'; readonly word: Word; readonly isDecided: boolean }
   | { readonly kind: 'wordless'; readonly first: Index; readonly count: number };
 
-/** One way on from where the logs part. */
+/** One of the suffixes that follow the point where the nodes' logs diverge. */
 export type Branch = {
   readonly pieces: readonly Piece[];
-  /** Those who have all its words, and those who have only the beginning yet. */
+  /**
+   * `upToDate` lists the nodes that store every command of this branch, and `behind` those that store only a
+   * prefix.
+   */
   readonly at: readonly NodeId[];
   readonly behind: readonly NodeId[];
 };
 
 /**
- * All that was written: the beginning that the logs share, and what comes then. One branch alone has what is not decided yet, where nobody has
- * anything else.
+ * All nodes' logs merged into their common prefix and the branches that follow it. If the logs do not
+ * diverge, a single branch holds the uncommitted entries.
  */
 export type History = { readonly beginning: readonly Piece[]; readonly branches: readonly Branch[] };
 
 type Log = { readonly node: NodeId; readonly of: Observation; readonly last: Index };
 
-/** The logs of these nodes as one history. Of who is down it has what stands on disk. */
+/**
+ * Merges the logs of the given nodes into a common prefix and branches. For a crashed node, only the entries
+ * on its disk count.
+ */
 export function historyOf(story: Story, nodes: readonly NodeId[]): History {
   const logs = nodes.flatMap((node) => logOf(node, story.members.get(node)));
   const partAt = (a: Log, b: Log): Index | null => firstApart(story, a, b);
-  // Logs that no longer one goes on from.
+  // The logs that are not a prefix of a longer log.
   const tips: Log[] = [];
   for (const log of logs.toSorted((a, b) => b.last - a.last))
     if (tips.every((tip) => partAt(tip, log) !== null)) tips.push(log);
   const surest = logs.toSorted((a, b) => b.of.commitIndex - a.of.commitIndex)[0];
   const main = tips.find((tip) => surest !== undefined && partAt(tip, surest) === null);
   if (main === undefined) return { beginning: [], branches: [] };
-  // Where somebody has other entries, and none with a word, nobody is told of it.
+  // A divergent suffix is not shown if it holds only internal entries.
   const others = tips.flatMap((tip) => {
     const from = tip === main ? null : partAt(main, tip);
     return from !== null && piecesOf(story, tip, from).some(isWord) ? [{ tip, from }] : [];
@@ -75,7 +84,7 @@ function logOf(node: NodeId, member: Member | undefined): readonly Log[] {
   return [{ node, of, last: member.isUp || typeof durable !== 'number' ? last : Math.min(last, durable) }];
 }
 
-/** The first place where two logs have different entries; null where one is the beginning of the other. */
+/** Returns the first index at which two logs differ, or null if one log is a prefix of the other. */
 function firstApart(story: Story, a: Log, b: Log): Index | null {
   const changes = [a, b].flatMap(({ of }) => [
     of.firstIndex,
@@ -84,7 +93,7 @@ function firstApart(story: Story, a: Log, b: Log): Index | null {
     ...(of.accepted ?? []).map(([slot]) => slot),
   ]);
   const words = [...story.waiting.values()].map(({ index }) => index);
-  // Between these, each place is like the one before.
+  // The result of the comparison can change only at these indexes.
   const places = [...new Set([...changes, ...words])].sort((one, other) => one - other);
   return places.find((index) => !isSame(story, a, b, index)) ?? null;
 }
@@ -96,31 +105,31 @@ function isSame(story: Story, a: Log, b: Log, index: Index): boolean {
   const covered = [a, b].find(({ of }) => index < of.firstIndex);
   if (covered === undefined && (one === null || other === null)) return true;
   const [word, its] = [wordIn(story, a, index), wordIn(story, b, index)];
-  // A snapshot doesn't tell which entries it had; who has no word there may have the same.
+  // A snapshot does not record its entries, so assume a match if the other log has no command at this index.
   if (covered !== undefined) return word === its || (covered === a ? its : word) === undefined;
   return word !== undefined && word === its;
 }
 
-/** The reign of an entry; null where the log shows none. */
+/** Returns the epoch of the entry at `index`, or null if the log has no such entry. */
 function reignIn({ of, last }: Log, index: Index): Reign | null {
   const accepted = of.accepted?.find(([slot]) => slot === index);
   if (accepted !== undefined) return accepted[1];
   return index < of.firstIndex || index > Math.min(last, of.lastIndex) ? null : reignAt(of, index);
 }
 
-/** The word that a log has in a place. */
+/** Returns the command entry that the log holds at `index`, if any. */
 function wordIn(story: Story, log: Log, index: Index): Word | undefined {
   const decided = story.decided.get(index);
   if (index <= log.of.commitIndex) return decided;
   const reign = reignIn(log, index);
   if (reign === null || decided?.reign === reign) return reign === null ? undefined : decided;
   const word = story.waiting.get(`${index}/${reign}`);
-  // Multi-Paxos proposes a word again, under a ballot of its own.
+  // A new Multi-Paxos leader proposes the same command again under its own ballot.
   const isAgain = index > log.of.lastIndex && word !== undefined && decided !== undefined;
   return isAgain && isSameRequest(word, decided) ? decided : word;
 }
 
-/** What a log has from one place on, up to another. */
+/** Returns the segments of a log between the indexes `from` and `to`, inclusive. */
 function piecesOf(story: Story, log: Log, from: Index, to = log.last): readonly Piece[] {
   const places = new Set([...story.decided.keys(), ...[...story.waiting.values()].map(({ index }) => index)]);
   const words = [...places]

@@ -15,26 +15,26 @@ const shown = (given: Partial<Sides>, of = quorum) =>
     ({ nodes: group, up, decides }) => `${group.join('')} ${up} ${decides ? 'decides' : 'waits'}`,
   );
 
-test('who reaches each other is an island, and one of them at most decides', () => {
+test('groups connected nodes into partitions, of which at most one has a quorum', () => {
   expect(shown({ faults: between('ac', 'bde') })).toEqual(['ac 2 waits', 'bde 3 decides']);
   expect(shown({ faults: [cut('b', '*'), cut('*', 'b')] })).toEqual(['acde 4 decides', 'b 1 waits']);
   const three = [...between('ab', 'cde'), ...between('cd', 'e')];
   expect(shown({ faults: three })).toEqual(['ab 2 waits', 'cd 2 waits', 'e 1 waits']);
 });
 
-test('there is none without a cut, nor where a way is left between all', () => {
+test('finds no partitions when no link is cut or all nodes are still connected by some path', () => {
   expect(shown({ faults: [{ kind: 'drop', from: 'a', to: '*', rate: 0.3 }] })).toEqual([]);
-  // One way, and over a third.
+  // The nodes are connected in one direction only, and then through a third node.
   expect(shown({ faults: [cut('a', '*')] })).toEqual([]);
   expect(shown({ faults: between('a', 'bcd') })).toEqual([]);
 });
 
-test('who crashes stays on its side, and is missing there', () => {
+test('keeps a crashed node in its partition but does not count it towards the quorum', () => {
   const faults = between('ab', 'cde');
   expect(shown({ faults, isUp: (node) => node !== 'c' })).toEqual(['ab 2 waits', 'cde 2 waits']);
 });
 
-test('under PBFT three of five are no quorum, and who has no vote doesn’t count', () => {
+test('does not treat three of five nodes as a PBFT quorum, and does not count non-voters', () => {
   expect(shown({ faults: between('ab', 'cde') }, { ...quorum, needed: byzantineQuorum(5) })).toEqual([
     'ab 2 waits',
     'cde 3 waits',
@@ -45,7 +45,7 @@ test('under PBFT three of five are no quorum, and who has no vote doesn’t coun
   ]);
 });
 
-test('a client is on the side that its words reach, and on none while they reach both', () => {
+test('assigns a client to the only partition it can reach, and to none if it reaches both', () => {
   const faults = [
     ...between('ab', 'cde'),
     ...[...'cde'].map((node) => cut('x', node)),

@@ -2,12 +2,12 @@ import type { NodeId } from '@quorate/shared/core';
 import { concerns, type Fault } from '@quorate/shared/faults';
 import type { Quorum } from './headline.js';
 
-/** Nodes that reach each other, if need be over others, and nobody else. */
+/** A group of nodes that can reach each other, directly or indirectly, but no node outside the group. */
 export type Island = {
   readonly nodes: readonly NodeId[];
-  /** Tabs without a vote whose words reach this island alone. */
+  /** Non-voting tabs whose commands reach only this partition. */
   readonly clients: readonly NodeId[];
-  /** Its voters that run, and whether they are enough to decide anything. */
+  /** `up` counts the running voters in this partition, and `hasQuorum` is true if they form a quorum. */
   readonly up: number;
   readonly decides: boolean;
 };
@@ -20,8 +20,9 @@ export type Sides = {
 };
 
 /**
- * The groups into which cuts have parted the nodes, in their order; none where a way is left between all, in whatever direction. A crash parts
- * nobody: who is down belongs to the side on which it will be again.
+ * Returns the partitions that the cut links create, in node order. The result is empty if all nodes are still
+ * connected in at least one direction. A crashed node belongs to the partition that it will rejoin on
+ * restart.
  */
 export function islandsOf(
   { nodes, clients, isUp, faults }: Sides,
@@ -44,7 +45,10 @@ export function islandsOf(
   });
 }
 
-/** The nodes in groups between which nobody reaches anybody, all in their order. */
+/**
+ * Groups the nodes into connected components, where a link in either direction connects two nodes. Preserves
+ * the order of `nodes`.
+ */
 export function groupsOf(
   nodes: readonly NodeId[],
   reaches: (from: NodeId, to: NodeId) => boolean,

@@ -13,7 +13,7 @@ const told = (...crashes: readonly Moment[]): unknown =>
     .reduce<readonly Moment[]>(withMoment, [])
     .map((each) => each.kind === 'crashed' && [each.nodes.join(' '), each.leader]);
 
-test('crashes at once are one moment, the same on each page, whatever order it hears of them in', () => {
+test('merges simultaneous crashes into one event regardless of the order in which they are reported', () => {
   const all = [['n1 n2 n3', 'n2']];
   expect(told(crash('n1', 0), crash('n2', 100), crash('n3', 150))).toEqual(all);
   expect(told(crash('n3', 0), crash('n2', 20), crash('n1', 90))).toEqual(all);

@@ -3,12 +3,12 @@ import type { CutLinks } from './cuts.js';
 import type { Told } from './proposals.js';
 import type { Word } from './word.js';
 
-/** When something happened: lab time, and this tab's own clock. */
+/** The time of an event, in cluster time (`atMs`) and on this tab's own clock (`seenMs`). */
 export type When = { readonly atMs: number; readonly seenMs: number };
 
-/** What people remember of a run, and talk about. */
+/** A notable event of a run, such as an election, a crash or a commit. */
 export type Moment = When &
-  /** `untilMs`: when it led no more; null while it does. */
+  /** A node became leader. `untilMs` is when its leadership ended, or null while it lasts. */
   (
     | {
         readonly kind: 'leads';
@@ -16,18 +16,24 @@ export type Moment = When &
         readonly reign: number;
         readonly untilMs: number | null;
       }
-    /** All at once, in a fixed order; `leader`: whoever of them led. */
+    /**
+     * Nodes crashed at about the same time. `nodes` is sorted, and `leader` is the one that was leader, if
+     * any.
+     */
     | { readonly kind: 'crashed'; readonly nodes: readonly NodeId[]; readonly leader: NodeId | null }
     | { readonly kind: 'back'; readonly node: NodeId }
-    /** From now on these links are cut, and no others. */
+    /** The set of cut links changed to `links`. */
     | { readonly kind: 'cut'; readonly links: CutLinks }
-    /** So many words were decided in a row; `word` is the last. */
+    /** `count` consecutive entries were committed, of which `entry` is the last. */
     | { readonly kind: 'decided'; readonly word: Word; readonly count: number }
-    /** A node had written it, and has let go of it: somebody else's word stands in its place, or will. */
+    /** `node` discarded an uncommitted entry, which another entry has replaced or will replace. */
     | { readonly kind: 'struck'; readonly word: Word; readonly node: NodeId }
-    /** Paxos: it has begun a ballot of its own, */
+    /** Paxos: `node` started a new ballot. */
     | { readonly kind: 'asks'; readonly node: NodeId; readonly reign: number }
-    /** has named a value, its own or, bound by what others had accepted, an older one, */
+    /**
+     * Paxos: `node` proposed a value. If `isBound`, it had to adopt a previously accepted value instead of
+     * its own.
+     */
     | {
         readonly kind: 'proposes';
         readonly node: NodeId;
@@ -35,30 +41,30 @@ export type Moment = When &
         readonly value: string;
         readonly isBound: boolean;
       }
-    /** and some value, which `node` had asked for, is chosen once and for all. */
+    /** Paxos: the value that `node` originally proposed was chosen. */
     | { readonly kind: 'chosen'; readonly node: NodeId; readonly reign: number; readonly value: string }
-    /** Who led this reign has told two nodes different things. */
+    /** The leader of this epoch equivocated: it sent conflicting proposals to two nodes. */
     | {
         readonly kind: 'two-stories';
         readonly node: NodeId;
         readonly reign: number;
         readonly told: readonly [Told, Told];
       }
-    /** So many things were said to all in a row; `text`, of `node`, is the last. */
+    /** `count` consecutive messages were broadcast. The last one is `text`, sent by `node`. */
     | { readonly kind: 'said'; readonly node: NodeId; readonly text: string; readonly count: number }
-    /** Everybody who runs has it. */
+    /** Every running node has delivered the broadcast. */
     | { readonly kind: 'all-have'; readonly node: NodeId; readonly text: string }
   );
 
-/** An hour of a class. */
+/** Maximum number of timeline events to keep, which is enough for a one-hour class. */
 const momentsMax = 400;
 
-/** Who crashes so soon after another does so at once with it: ms as people count them. */
+/** Crashes that are less than this far apart, in real-time ms, are merged into one timeline event. */
 const atOnceMs = 1_000;
 
 /**
- * The moments with one more. In a row are one: decisions, crashes at once, what is said to all, nodes that let go of the same word, and what a leader has told whom, of
- * which more comes to light.
+ * Returns the timeline with an event added. Merges consecutive commits, simultaneous crashes, consecutive
+ * broadcasts, repeated overwrites of one entry, and further evidence of a leader's equivocation.
  */
 export function withMoment(moments: readonly Moment[], moment: Moment): readonly Moment[] {
   const last = moments.at(-1);
@@ -67,25 +73,25 @@ export function withMoment(moments: readonly Moment[], moment: Moment): readonly
     (moment.kind === 'said' && last?.kind === 'said')
   )
     return [...moments.slice(0, -1), { ...moment, count: last.count + moment.count }];
-  // Each page hears of crashes at once in another order.
+  // Sort the nodes, because each page learns of simultaneous crashes in a different order.
   if (moment.kind === 'crashed' && last?.kind === 'crashed' && moment.seenMs - last.seenMs < atOnceMs) {
     const nodes = [...new Set([...last.nodes, ...moment.nodes])].sort();
     return [...moments.slice(0, -1), { ...moment, nodes, leader: last.leader ?? moment.leader }];
   }
   if (moment.kind === 'leads') {
-    // It was told late, or again: nobody begins twice to lead in one reign.
+    // A node becomes leader at most once per epoch, so a second report is a late duplicate.
     const known = moments.findLast(
       (each) => each.kind === 'leads' && each.node === moment.node && each.reign === moment.reign,
     );
     if (known !== undefined)
       return moments.map((each) => (each === known ? { ...known, untilMs: null } : each));
   }
-  // All who had it let go of it.
+  // Every node that stored the entry reports the overwrite. Keep only the first.
   if (moment.kind === 'struck') {
     const row = moments.slice(moments.findLastIndex(({ kind }) => kind !== 'struck') + 1);
     if (row.some((each) => each.kind === 'struck' && each.word === moment.word)) return moments;
   }
-  // Clocks are off by more than it takes to choose a value: no ballot begins after what it led to.
+  // Clock skew can exceed the time it takes to choose a value, so insert a ballot before its own outcome.
   const led =
     moment.kind === 'asks' || moment.kind === 'proposes'
       ? moments.findIndex((each) => each.kind === 'chosen' && each.reign >= moment.reign)
@@ -106,7 +112,7 @@ export function withMoment(moments: readonly Moment[], moment: Moment): readonly
   return [...moments, moment].slice(-momentsMax);
 }
 
-/** The same, where a node leads no more. */
+/** Returns the timeline with the node's current leadership marked as ended at `untilMs`. */
 export function withEnd(moments: readonly Moment[], node: NodeId, untilMs: number): readonly Moment[] {
   const last = moments.findLast((moment) => moment.kind === 'leads' && moment.node === node);
   if (last?.kind !== 'leads' || last.untilMs !== null) return moments;

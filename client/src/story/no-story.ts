@@ -1,6 +1,9 @@
 import type { Story } from './story.js';
 
-/** Before anything has happened. A file of its own: a page has it before it loads what tells a story. */
+/**
+ * The narration of a run in which nothing has happened yet. It has its own module so that a page can use it
+ * before the narration code has loaded.
+ */
 export const noStory: Story = {
   members: new Map(),
   cuts: new Map(),

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { islandsOf } from './islands.js';
 import { partition } from './partition.js';
 
-test('a partition puts each client on one side, in the proportion of the voters, as far as there is room', () => {
+test('divides the clients between the two sides in proportion to the voters, within the limit on cuts', () => {
   const nodes = ['a', 'b', 'c', 'd', 'e'];
   const sizes = (count: number): readonly number[] => {
     const clients = Array.from({ length: count }, (_, i) => `client ${i}`);

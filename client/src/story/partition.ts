@@ -1,16 +1,17 @@
 import type { FaultInput } from '@quorate/shared/faults';
 
-/** A room holds not many more faults at a time. */
+/** Maximum number of cuts in one partition, a little below the room's limit on active faults. */
 const cutsMax = 100;
 
-/** Cuts every link between two groups, both ways. */
+/** Returns the faults that cut every link between two groups of nodes, in both directions. */
 export function cutsBetween(left: readonly string[], right: readonly string[]): readonly FaultInput[] {
   return left.flatMap((a) => right.flatMap((b) => [cut(a, b), cut(b, a)]));
 }
 
 /**
- * The same, with a share of the clients on each side: their words reach nobody on the other. Without that nobody would see a word wait. For
- * whom there is no room left reaches both.
+ * Returns the faults that partition two groups of nodes and divide the clients between them in proportion. A
+ * client reaches only its own side, so that users can see a command wait in the minority. Clients that would
+ * exceed `maxCuts` stay connected to both sides.
  */
 export function partition(
   left: readonly string[],

@@ -35,7 +35,7 @@ function toldBy(events: readonly Event[]): string | null {
   return told === null ? null : told.map(({ to, word }) => `${to} ${word?.text ?? '-'}`).join(', ');
 }
 
-test('a leader has told two what differs, from the first such place on', () => {
+test('finds two replicas that received conflicting proposals, starting at the first conflicting sequence number', () => {
   const same = [
     proposed('ada', 1, 'a', 'tea'),
     proposed('jun', 1, 'a', 'tea'),
@@ -53,11 +53,11 @@ test('a leader has told two what differs, from the first such place on', () => {
   expect(toldBy([...first, ...later])).toBe('jun tea, lea pizza');
 });
 
-test('the leader’s own copy accuses nobody: it has told nobody that', () => {
+test('does not treat the primary’s own copy of a proposal as evidence of equivocation', () => {
   expect(toldBy([proposed('ada', 1, 'a', 'tea'), proposed('jun', 1, 'b', 'pizza')])).toBeNull();
 });
 
-test('so many agree with a word as each has heard who has accepted it, until somebody carries it out', () => {
+test('reports the lowest prepare count among the replicas until one of them executes the command', () => {
   const heard = ['ada', 'jun', 'lea'].reduce<Story>(
     (story, node) =>
       hear(story, proposed(node, 3, node === 'lea' ? 'b' : 'a', 'tea'), { atMs: 0, seenMs: 0 }),
@@ -84,9 +84,9 @@ test('so many agree with a word as each has heard who has accepted it, until som
   expect(agreeingOn(at(3))).toEqual([]);
 });
 
-test('whatever happens besides, two stories are told of liars alone', () => {
+test('attributes equivocation only to the Byzantine node, under every kind of fault', () => {
   const protocol = findSimulated('pbft');
-  if (protocol === null) throw new Error('there is no PBFT');
+  if (protocol === null) throw new Error('The simulator has no protocol named pbft.');
   const seeds = process.env['QUORATE_FULL'] === '1' ? 200 : 4;
   const [liar, strategies] = ['node1', ['equivocating']] as const;
   const faults = new Set(faultKinds);

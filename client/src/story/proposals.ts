@@ -2,18 +2,21 @@ import type { NodeId, Reign } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { isSameRequest, type Said, shortOf } from './word.js';
 
-/** What nodes have accepted for one sequence number, where a leader is not believed: an honest one proposes one thing to all. */
+/**
+ * A PBFT proposal for one sequence number, with the replicas that accepted it. A correct primary sends the
+ * same proposal to all replicas.
+ */
 export type Proposal = {
   readonly sequence: number;
   readonly reign: Reign;
   readonly digest: string;
-  /** The first ones; none where nothing at all was proposed. */
+  /** The first few commands of the batch. Empty for the null request. */
   readonly words: readonly Said[];
   readonly by: ReadonlySet<NodeId>;
-  /** When it was first heard of, by this tab's clock. */
+  /** When this tab first saw the proposal, on its own clock. */
   readonly seenMs: number;
 };
-/** By reign, sequence number and digest, the oldest first. */
+/** Accepted proposals, keyed by view, sequence number and digest, oldest first. */
 export type Proposals = ReadonlyMap<string, Proposal>;
 
 const proposalsMax = 256;
@@ -69,10 +72,13 @@ export function commandsOf(
   return found?.words.map(({ text }) => text) ?? null;
 }
 
-/** What a node was told first; null for nothing so far. */
+/** The first command that node `to` received from the primary, or null if it has received none. */
 export type Told = { readonly to: NodeId; readonly word: Said | null };
 
-/** Two who were told different things in this reign, from the first such place on. Null while all were told the same. */
+/**
+ * Returns two nodes that received conflicting proposals from the leader in this epoch, starting at the first
+ * sequence number with a conflict. Returns null if there is no conflict.
+ */
 export function toldApart(proposals: Proposals, reign: Reign, leader: NodeId): readonly [Told, Told] | null {
   const ofReign = [...proposals.values()].filter((proposal) => proposal.reign === reign);
   const bySequence = ofReign.sort((a, b) => a.sequence - b.sequence);
@@ -87,7 +93,7 @@ export function toldApart(proposals: Proposals, reign: Reign, leader: NodeId): r
     const [first, second] = [told(one), told(two)];
     if (first.word === null && second.word === null) continue;
     if (first.word !== null && second.word !== null && isSameRequest(first.word, second.word)) continue;
-    // Who was told something comes first.
+    // List the node that received a command first.
     return first.word === null ? [second, first] : [first, second];
   }
   return null;

@@ -3,7 +3,7 @@ import type { Moment } from './moments.js';
 import { noStory } from './no-story.js';
 import { soFar } from './so-far.js';
 
-test('who comes late reads what had happened by then, and nothing that goes on before their eyes', () => {
+test('includes only events from before the user joined in the recap', () => {
   const moments: readonly Moment[] = [
     { kind: 'proposes', atMs: 0, seenMs: 1_000, node: 'n1', reign: 1, value: 'pizza', isBound: false },
     { kind: 'chosen', atMs: 0, seenMs: 20_000, node: 'n1', reign: 1, value: 'pizza' },

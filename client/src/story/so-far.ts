@@ -3,19 +3,20 @@ import { isSo, leadersOf, livesIn } from './headline.js';
 import type { Moment } from './moments.js';
 import type { Story } from './story.js';
 
-/** Who leads or proposes; what keeps some away, or tells them lies; and what came of it all. */
+/** The event kinds of each recap topic: leadership, faults and outcomes. */
 const topics: readonly (readonly Moment['kind'][])[] = [
   ['leads', 'proposes'],
   ['crashed', 'cut', 'two-stories'],
   ['decided', 'chosen', 'said', 'all-have'],
 ];
 
-/** What happened just before somebody came may be told as late as this. */
+/** Maximum delay with which an event from just before the user joined may be reported, in ms. */
 const toldWithinMs = 3_000;
 
 /**
- * The story so far, for who comes late: of each topic the last moment that still counts, in the order in which they happened. A single one is no story,
- * and stands on every screen. `cameMs`, on this tab's clock: what has happened since then is news to nobody.
+ * Returns a recap for a user who joins mid-run: the latest relevant event of each topic, in chronological
+ * order. Returns an empty list for a single event, which the headline already shows. Events after `joinedMs`
+ * (on this tab's clock) are left out.
  */
 export function soFar(story: Story, cameMs: number): readonly Moment[] {
   const before = story.moments.filter(({ seenMs }) => seenMs <= cameMs + toldWithinMs);
@@ -26,7 +27,7 @@ export function soFar(story: Story, cameMs: number): readonly Moment[] {
   );
   const inOrder = before.filter((moment) => told.has(moment));
   if (inOrder.length < 2) return [];
-  // Some of those who crashed may be back.
+  // Some of the crashed nodes may have restarted since.
   return inOrder.map((moment) =>
     moment.kind === 'crashed' ? { ...moment, nodes: livesIn(story, moment)?.nodes ?? [] } : moment,
   );

@@ -6,7 +6,7 @@ import { stretchesOf } from './stretches.js';
 const at = (atMs: number): Moment => ({ kind: 'back', node: 'n1', atMs, seenMs: 0 });
 const moments = [at(100), at(101), at(900)];
 
-test('moments stand at equal steps, however far apart they are, and now is behind the last', () => {
+test('spaces timeline events evenly and places the present after the last event', () => {
   expect([100, 101, 900, 1_000].map((ms) => placeOf(moments, ms, 1_000))).toEqual([0, 1, 2, 3]);
   expect(placeOf(moments, 950, 1_000)).toBe(2.5);
   expect(placeOf(moments, 5, 1_000)).toBe(0);
@@ -16,9 +16,9 @@ test('moments stand at equal steps, however far apart they are, and now is behin
     expect(placeOf(moments, timeOf(moments, place, 1_000), 1_000)).toBeCloseTo(place, 0);
 });
 
-test('what led to a moment is shown from the moment before it on, in four to fifteen seconds', () => {
+test('replays the time since the previous event in 4 to 15 seconds', () => {
   expect(replayOf(moments, 2, 1)).toEqual({ fromMs: 101, toMs: 900 + breathMs, forMs: 4_000 });
-  // Twenty times slower it took sixteen seconds.
+  // At one twentieth of real speed, this interval originally took sixteen seconds.
   const slow = replayOf(moments, 2, 1 / 20);
   expect(slow?.toMs).toBe(900 + breathMs);
   expect(slow?.fromMs).toBe(525);
@@ -26,7 +26,7 @@ test('what led to a moment is shown from the moment before it on, in four to fif
   expect(replayOf(moments, 3, 1)).toBeNull();
 });
 
-test('the line says who led when: two until the old leader has heard of the new one, and nobody after a crash', () => {
+test('shows two leaders until the old one steps down, and no leader after a crash', () => {
   const led = (reign: number, atMs: number, untilMs: number | null): Moment => ({
     kind: 'leads',
     node: `n${reign}`,
@@ -46,7 +46,7 @@ test('the line says who led when: two until the old leader has heard of the new 
   expect(stretchesOf(line, 600, 2, 3).map(({ reigns }) => reigns)).toEqual([[2], []]);
 });
 
-test('where nobody leads, the line says which ballot was the highest, also once its value is chosen', () => {
+test('shows the highest Paxos ballot on the timeline, even after its value is chosen', () => {
   const asks = (reign: number): Moment => ({ kind: 'asks', node: 'n1', reign, atMs: reign, seenMs: 0 });
   const chosen: Moment = { kind: 'chosen', node: 'n1', reign: 7, value: 'red', atMs: 9, seenMs: 0 };
   expect(stretchesOf([at(0), asks(2), asks(7), chosen], 600, 0, 4)).toEqual([

@@ -1,13 +1,17 @@
 import type { Moment } from './moments.js';
 
-/** A moment is shown with what was told in the same breath, ms of the lab. */
+/**
+ * Trace events that follow a timeline event within this many ms of cluster time are displayed together with
+ * it.
+ */
 export const breathMs = 0.5;
 
 /*
- * A line on which moments stand at equal steps, however much time lies between them: place 0 is the first, and behind the last is now.
+ * The timeline spaces events evenly, regardless of the time between them. Position 0 is the first event, and
+ * the position after the last event is the present.
  */
 
-/** The place of a time, between two moments in proportion. */
+/** Converts a cluster time to a timeline position, interpolating linearly between events. */
 export function placeOf(moments: readonly Moment[], atMs: number, nowMs: number): number {
   const i = moments.findLastIndex((moment) => moment.atMs <= atMs);
   if (i < 0) return 0;
@@ -16,7 +20,7 @@ export function placeOf(moments: readonly Moment[], atMs: number, nowMs: number)
   return i + Math.min(1, (atMs - from) / Math.max(1, to - from));
 }
 
-/** The time at a place. */
+/** Converts a timeline position to a cluster time. */
 export function timeOf(moments: readonly Moment[], place: number, nowMs: number): number {
   const i = Math.min(Math.floor(place), moments.length - 1);
   const from = (moments[i]?.atMs ?? 0) + breathMs;
@@ -24,7 +28,10 @@ export function timeOf(moments: readonly Moment[], place: number, nowMs: number)
   return from + Math.max(0, to - from) * (place - i);
 }
 
-/** The moment before the one that is shown; null for none. `atMs`: the time that is shown, or null for now. */
+/**
+ * Returns the index of the timeline event before the displayed time, or null if there is none. `atMs` is the
+ * displayed time, or null for the present.
+ */
 export function momentBefore(moments: readonly Moment[], atMs: number | null): number | null {
   const i =
     atMs === null ? moments.length - 1 : moments.findLastIndex((moment) => moment.atMs < atMs - 2 * breathMs);
@@ -32,8 +39,8 @@ export function momentBefore(moments: readonly Moment[], atMs: number | null): n
 }
 
 /**
- * How to show once more what led to a moment: from when on, and in how much of a person's time. At half the pace at which it went by, and in
- * fifteen seconds at most.
+ * Returns the range of cluster time that led up to a timeline event, and the real time in which to replay it.
+ * The replay runs at half the original speed and lasts between 4 and 15 seconds.
  */
 export function replayOf(moments: readonly Moment[], index: number, pace: number): Replay | null {
   const moment = moments[index];

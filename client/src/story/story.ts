@@ -14,7 +14,7 @@ import { type Moment, type When, withEnd, withMoment } from './moments.js';
 import { type Proposals, toldApart, withProposal } from './proposals.js';
 import { hasWord, isSameRequest, pathOf, shortOf, type Word } from './word.js';
 
-/** A node as the story needs it. */
+/** The state of one node, as far as the narration needs it. */
 export type Member = {
   readonly life: number;
   readonly isUp: boolean;
@@ -23,34 +23,43 @@ export type Member = {
   readonly observation: Observation | null;
 };
 
-/** What has happened in a run, as a class would tell it. A value: what does not change is the same object as before. */
+/**
+ * A summary of what has happened in a run, derived from the trace. It is immutable, and updates reuse the
+ * parts that do not change.
+ */
 export type Story = {
   readonly members: ReadonlyMap<NodeId, Member>;
   readonly cuts: Cuts;
-  /** The links that are cut now. */
+  /** The links that are currently cut. */
   readonly cut: CutLinks;
-  /** Words of which nobody has shown that they are decided, by place and reign, the oldest first. */
+  /** Entries that no node has reported as committed, keyed by index and epoch, oldest first. */
   readonly waiting: ReadonlyMap<string, Word>;
-  /** Words that are decided, by their place; the last ones. */
+  /** The most recently committed entries, keyed by log index. */
   readonly decided: ReadonlyMap<Index, Word>;
-  /** Where a leader is not believed, what nodes have accepted of one. */
+  /** PBFT: the proposals that replicas have accepted from a primary. */
   readonly proposals: Proposals;
-  /** Who has voted for a node in a reign. */
+  /** The nodes that voted in each election, keyed by candidate and term. */
   readonly votes: ReadonlyMap<string, ReadonlySet<NodeId>>;
-  /** What was the last place decided, as far as was known here, when a node answered a read by its lease alone. */
+  /**
+   * For each node, the highest committed index known to this tab when the node last served a read from its
+   * lease.
+   */
   readonly leaseReads: ReadonlyMap<NodeId, Index>;
-  /** What was said to all where that is all there is, by its name; the last ones. */
+  /** The most recent messages of a broadcast protocol, keyed by broadcast name. */
   readonly broadcasts: ReadonlyMap<string, Broadcast>;
-  /** The oldest first. */
+  /** The timeline events, oldest first. */
   readonly moments: readonly Moment[];
 };
 
-/** Bounds of what is remembered. */
+/** Limits on the size of the narration's maps. The oldest items are evicted first. */
 const waitingMax = 64;
 const decidedMax = 512;
 const electionsMax = 32;
 
-/** Roles of those who lead. Others name themselves, too: they ask for it. */
+/**
+ * The protocols' names for the leader role. The role decides, because a candidate may also report itself as
+ * the leader.
+ */
 const leadingRoles: ReadonlySet<string> = new Set(['leader', 'leading', 'primary']);
 
 export function isLeading({ isUp, role }: Member): boolean {
@@ -59,9 +68,9 @@ export function isLeading({ isUp, role }: Member): boolean {
 
 type Life = { readonly node: NodeId; readonly life: number };
 
-/** The story after one more event. Pure: equal stories and events give equal ones. */
+/** Returns the narration updated with one trace event. This function is pure. */
 export function hear(story: Story, event: TraceEvent, when: When): Story {
-  // When a host breaks down, it tells so for no instance.
+  // When the runtime itself fails, its `crashed` event names no instance.
   if (event.instance !== serverInstance && event.type !== 'crashed') return story;
   switch (event.type) {
     case 'started':
@@ -94,7 +103,7 @@ export function hear(story: Story, event: TraceEvent, when: When): Story {
   }
 }
 
-/** A node has gone: it said so itself, or the room has missed it. */
+/** Marks a node as crashed, either because it reported a crash or because the room lost contact with it. */
 export function hearEnd(story: Story, node: NodeId, when: When): Story {
   const member = story.members.get(node);
   if (member?.isUp !== true) return story;
@@ -103,7 +112,7 @@ export function hearEnd(story: Story, node: NodeId, when: When): Story {
   return withNews(gone, { ...when, kind: 'crashed', nodes: [node], leader });
 }
 
-/** The run is over, or goes on without this node: that is no crash. */
+/** Marks a node as down without recording a crash, because the run has ended or the node was removed. */
 function hearStop(story: Story, node: NodeId, when: When): Story {
   const member = story.members.get(node);
   return member?.isUp !== true ? story : withMember(story, node, { ...member, isUp: false }, when);
@@ -113,7 +122,10 @@ function isOld({ members }: Story, { node, life }: Life): boolean {
   return life < (members.get(node)?.life ?? 0);
 }
 
-/** The room had missed a node, and it is there again: a phone was locked, or its lab has begun anew, which is then told a second time. */
+/**
+ * Marks a node as up after the room regains contact with it, for example when a phone is unlocked. If the
+ * node's worker restarted, a `started` event reports the same return again.
+ */
 export function hearReturn(story: Story, node: NodeId, when: When): Story {
   const member = story.members.get(node);
   if (member === undefined || member.isUp) return story;
@@ -121,7 +133,7 @@ export function hearReturn(story: Story, node: NodeId, when: When): Story {
   return withNews(back, { ...when, kind: 'back', node });
 }
 
-/** The room has found it again, and it has said nothing since. */
+/** Returns whether the room has regained contact with the node but the node has not reported a role since. */
 function hasJustReturned({ isUp, role }: Member): boolean {
   return isUp && role === '';
 }
@@ -165,13 +177,14 @@ function hearState(story: Story, who: Life, observation: Observation, when: When
   return hearDecisions(hearCuts(seen, node, member.observation, when), when);
 }
 
-/** Words that the node has let go of since it was last seen. */
+/** Adds a timeline event for each entry that the node has discarded since its previous observation. */
 function hearCuts(story: Story, node: NodeId, before: Observation | null, when: When): Story {
   const now = story.members.get(node)?.observation ?? null;
   if (before === null || now === null) return story;
   let next = story;
   for (const word of story.waiting.values()) {
-    // Whoever had no answer has asked again, or Multi-Paxos has proposed it again, and it is decided: nothing is lost.
+    // Nothing is lost if the same request is already committed, after a client's retry or a Multi-Paxos
+    // re-proposal.
     const isDecided = [...story.decided.values()].some((other) => isSameRequest(other, word));
     if (isDecided || hasWord(before, word) !== true || hasWord(now, word) !== false) continue;
     // Multi-Paxos accepts the same command again under a higher ballot, which overwrites nothing.
@@ -200,7 +213,8 @@ function hearWords(
   for (const [index, reign, author, command, request] of entries) {
     const word = { index, reign, author, text: shortOf(command), path: pathOf(command), request, seenMs };
     const decided = story.decided.get(index);
-    // Who is cut off writes there, too, and waits. What is decided already may be proposed again.
+    // A partitioned leader may write a different entry at a committed index, and that entry stays
+    // uncommitted. A committed entry may also be proposed again.
     const isKnown = decided !== undefined && (decided.reign === reign || isSameRequest(decided, word));
     if (!isKnown) waiting.set(`${index}/${reign}`, word);
   }
@@ -222,14 +236,16 @@ function hearProposal(
   return told === null ? next : withNews(next, { ...when, kind: 'two-stories', node: led.node, reign, told });
 }
 
-/** Of a word and of its decision either may be heard of first. */
+/**
+ * Moves entries that are now known to be committed. An entry and its commit can be reported in either order.
+ */
 function hearDecisions(story: Story, when: When): Story {
   let next = story;
   for (const [place, word] of story.waiting) {
     if (next.decided.has(word.index) || !isDecided(story, word)) continue;
     const waiting = new Map(next.waiting);
     waiting.delete(place);
-    // What was asked for again is carried out once.
+    // A retried request is executed only once.
     if ([...next.decided.values()].some((other) => isSameRequest(other, word))) {
       next = { ...next, waiting };
       continue;
@@ -241,7 +257,7 @@ function hearDecisions(story: Story, when: When): Story {
   return next;
 }
 
-/** Some node that knows its place to be decided has it there. */
+/** Returns whether some node stores the entry at or below its commit index. */
 function isDecided({ members }: Story, word: Word): boolean {
   for (const { observation } of members.values())
     if (observation !== null && observation.commitIndex >= word.index && hasWord(observation, word) === true)

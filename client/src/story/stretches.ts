@@ -2,15 +2,21 @@ import type { Moment } from './moments.js';
 import { placeOf } from './steps.js';
 
 /**
- * A part of the line, and the reigns of those who led there, the newest first: there are two until an old leader has heard of the new one. Where
- * nobody leads, the highest ballot so far.
+ * A range of timeline positions with the epochs of its leaders, newest first. There are two epochs until an
+ * old leader learns of the new one. In leaderless Paxos, the epoch is the highest ballot so far.
  */
 export type Stretch = { readonly from: number; readonly to: number; readonly reigns: readonly number[] };
 
-/** Whoever leads so soon after another was handed the lead: between two steps that would look long. */
+/**
+ * A gap between two leaders that is shorter than this counts as a handover and is not drawn, because the
+ * evenly spaced timeline would exaggerate it.
+ */
 const handoverMs = 50;
 
-/** Who led when, from one place on the line up to another. */
+/**
+ * Splits the timeline between positions `first` and `end` into spans that each have a constant set of
+ * leaders.
+ */
 export function stretchesOf(
   moments: readonly Moment[],
   nowMs: number,
@@ -35,13 +41,13 @@ export function stretchesOf(
   });
 }
 
-/** The place where a higher ballot began. */
+/** Returns the timeline position at which a higher ballot began. */
 function overtakenAt(moments: readonly Moment[], from: number, ballot: number): number {
   const next = moments.findIndex((each, i) => i > from && each.kind === 'asks' && each.reign > ballot);
   return next < 0 ? moments.length : next;
 }
 
-/** The place where somebody led no more. */
+/** Returns the timeline position at which a leadership ended. */
 function endOf(moments: readonly Moment[], untilMs: number | null, nowMs: number): number {
   if (untilMs === null) return moments.length;
   const next = moments.findIndex(({ kind, atMs }) => kind === 'leads' && atMs >= untilMs);

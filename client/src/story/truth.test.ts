@@ -11,7 +11,7 @@ import { hasWord, type Word } from './word.js';
 const isFull = process.env['QUORATE_FULL'] === '1';
 
 test.each(runnableProtocols('log'))(
-  '%s: each headline, the story so far and what was written hold, as long as they stand, against what the nodes themselves are',
+  '%s: every headline, recap and merged log matches the actual state of the simulated nodes',
   (name) => {
     const told = new Set<string>();
     let forks = 0;
@@ -34,14 +34,17 @@ test.each(runnableProtocols('log'))(
   },
 );
 
-/** Whoever is named has the words that it is named with; and those that wait are not decided. */
+/**
+ * Returns whether each node listed for a branch stores its entries, and no entry shown as uncommitted is
+ * committed.
+ */
 function wasWritten({ branches }: History, { nodes }: Truth): boolean {
   const states = [...nodes.values()].filter((state) => state !== null);
   return branches.every(({ pieces, at }) =>
     pieces.every((piece) => {
       if (piece.kind === 'wordless') return true;
       const { word, isDecided } = piece;
-      // Multi-Paxos has it under whichever ballot each has heard of.
+      // In Multi-Paxos, each node may hold the command under a different ballot.
       const has = (state: Observation): boolean =>
         hasWord(state, word) !== false ||
         (isDecided && (state.accepted ?? []).some(([slot]) => slot === word.index));
@@ -57,18 +60,19 @@ function wasWritten({ branches }: History, { nodes }: Truth): boolean {
 function isStillTrue(moment: Moment, truth: Truth): boolean {
   switch (moment.kind) {
     case 'leads': {
-      // That it leads no more may still be on its way; whoever leads next is told in a sentence of its own.
+      // The report that this leader stepped down may be delayed. Its successor gets a separate event.
       const isNext = (state: Observation | null): boolean =>
         state !== null && state.leader !== null && state.reign > moment.reign;
       return isTrue({ ...moment, votes: 0 }, truth) || ![...truth.nodes.values()].some(isNext);
     }
     case 'decided':
-      // As a headline it was held against the nodes when it came, and it stays decided, though all may be down who have it.
+      // The commit was checked when it appeared as a headline. It remains true even if every node that stores
+      // the entry is down.
       return true;
     case 'crashed':
       return moment.nodes.length > 0 && moment.nodes.every((node) => truth.nodes.get(node) === null);
     default:
-      // Nodes tell of cuts as they are ordered.
+      // Nodes report cuts exactly as they were injected.
       return moment.kind === 'cut';
   }
 }
@@ -105,7 +109,7 @@ function isTrue(headline: Headline, { nodes }: Truth): boolean {
       const open = states.flatMap(({ slots }) => slots?.shown ?? []);
       return open.some(({ sequence, prepares }) => sequence > executed && prepares === headline.agree);
     }
-    // Nobody lies here.
+    // These runs have no Byzantine nodes.
     case 'two-stories':
       return false;
     case 'decided':

@@ -7,6 +7,6 @@ test.each([
   ['put /class/count 7', 'count = 7'],
   ['delete /lunch', 'delete /lunch'],
   ['cas /lunch pizza tea', 'cas /lunch pizza tea'],
-])('of “%s” a class says “%s”', (command, words) => {
+])('shortens the command “%s” to “%s”', (command, words) => {
   expect(shortOf(command)).toBe(words);
 });

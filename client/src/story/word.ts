@@ -1,25 +1,25 @@
 import { type Index, type NodeId, type Observation, type Reign, reignAt } from '@quorate/shared/core';
 import { readValue } from '@quorate/shared/store';
 
-/** What somebody has asked for. */
+/** A command that a client has submitted. */
 export type Said = {
   readonly author: NodeId;
   readonly text: string;
-  /** Its name among all that this author asks for. */
+  /** Identifies the request among all requests from this author. */
   readonly request: string;
 };
 
-/** The same in the place that a leader gave it. */
+/** A submitted command together with the log index and epoch that a leader assigned to it. */
 export type Word = Said & {
-  /** Where it was put in the store, without the first slash; absent for words of any other kind. */
+  /** The path that a `put` command writes to, without the leading slash. Absent for other commands. */
   readonly path?: string | undefined;
   readonly index: Index;
   readonly reign: Reign;
-  /** When it was first heard of, by this tab's clock. */
+  /** When this tab first saw the entry, on its own clock. */
   readonly seenMs: number;
 };
 
-/** Whether two entries come from one request: whoever had no answer has asked again. */
+/** Returns whether two entries come from the same client request, which happens when a client retries. */
 export function isSameRequest(a: Said, b: Said): boolean {
   return a.author === b.author && a.request === b.request;
 }
@@ -27,7 +27,8 @@ export function isSameRequest(a: Said, b: Said): boolean {
 const putting = /^put \/(\S*[^/\s]) (.+)$/s;
 
 /**
- * The words of a command as a class says them: of `put /lunch pizza` that is `pizza`. Where somebody has written a number, its name says what it is.
+ * Shortens a command for display: `put /lunch pizza` becomes `pizza`. A non-string value keeps its key, as in
+ * `count = 3`. Commands other than `put` are unchanged.
  */
 export function shortOf(command: string): string {
   const [, path = '', value = ''] = putting.exec(command) ?? [];
@@ -35,14 +36,14 @@ export function shortOf(command: string): string {
   return typeof readValue(value) === 'string' ? value : `${path.split('/').at(-1)} = ${value}`;
 }
 
-/** Where a command puts something, as `Word` has it. */
+/** Returns the path of a `put` command without the leading slash, or undefined for other commands. */
 export function pathOf(command: string): string | undefined {
   return putting.exec(command)?.[1];
 }
 
 /**
- * Whether a node has a word where it was written, as far as it shows: null where a snapshot covers the place. Under one reign one entry alone is written
- * in a place.
+ * Returns whether a node's log contains the entry with this index and epoch, which together identify an
+ * entry. Returns null if a snapshot covers the index.
  */
 export function hasWord(
   observation: Observation,

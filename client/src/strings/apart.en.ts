@@ -1,23 +1,25 @@
 import { and } from './names.en.js';
-import { num } from './sentence.js';
+import { num, plural } from './sentence.js';
 
-/** Where nodes hold different things, and who waits because of it, in English. */
+/**
+ * English text for replicas whose state has diverged, and for replicas that are waiting to rejoin the others.
+ */
 export const apartEn = {
-  /** Said of a log: from this entry on the stores differ. */
+  /** Reports the first log index after which the stores differ. */
   entry: (index: number, who: readonly string[]) =>
-    `After entry ${num(index)} the store at ${and(who)} is another.`,
+    `After entry ${num(index)}, the store differs on ${and(who)}.`,
   batch: (sequence: number, who: readonly string[]) =>
-    `At number ${num(sequence)} ${and(who)} ${who.length === 1 ? 'has' : 'have'} another request.`,
+    `At sequence number ${num(sequence)}, ${and(who)} ${plural(who.length, 'has', 'have')} a different request.`,
   diverged: (sequence: number) => `Replicas differ at sequence number ${num(sequence)}.`,
-  entryHere: 'the store after it is not what most nodes have',
+  entryHere: 'the store differs from the majority’s after this entry',
   batchHere: 'differs from other replicas here',
   lacks: (who: string, sequence: number) =>
-    `${who} lacks number ${num(sequence)}, and waits for the next checkpoint or view.`,
+    `${who} is missing sequence number ${num(sequence)} and waits for the next checkpoint or view change.`,
   youLack: (sequence: number) =>
-    `You lack number ${num(sequence)}, and wait for the next checkpoint or view.`,
+    `You are missing sequence number ${num(sequence)} until the next checkpoint or view change.`,
   leftAlone: (who: readonly string[]) =>
-    `${and(who)} gave up on the primary alone, and can’t go back: the next change of primary takes ${who.length === 1 ? 'it' : 'them'} in again.`,
+    `${and(who)} started a view change without a quorum, and can’t rejoin until the primary changes.`,
   youLeftAlone: (primary: string) =>
-    `The others stay with ${primary}. You take part again as soon as the primary changes.`,
-  lacksShort: (sequence: number) => `lacks ${num(sequence)}`,
+    `The others still follow ${primary}. You rejoin at the next view change.`,
+  lacksShort: (sequence: number) => `missing ${num(sequence)}`,
 };

@@ -1,26 +1,29 @@
 import type { PaxosStop, RaftStop, WordStop } from '../be-node/index.js';
 
-/** Why Raft has answered so. `who`: the sender of the message; `votedFor`: who has your vote. */
+/**
+ * Explains Raft's answer in each quiz scene. `who` is the message's sender, and `votedFor` is the candidate
+ * that the learner's node has voted for.
+ */
 type RaftBecause = { readonly [scene in RaftStop['scene']]: (who: string, votedFor: string) => string };
-/** The same for Paxos; `word`: what you have accepted. */
+/** Explains Paxos's answer in each quiz scene. `word` is the value that the learner's node has accepted. */
 type PaxosBecause = { readonly [scene in PaxosStop['scene']]: (who: string, word: string) => string };
 
-/** Somebody answers in a node's place, in English. */
+/** English text for the quiz, in which the learner answers messages in a node's place. */
 export const beNodeEn = {
-  title: 'Be the node',
-  buttonTitle: 'Messages come, and you answer instead of your node',
-  plays: 'One moment …',
-  toExercises: 'Exercises',
+  title: 'Quiz: be the node',
+  buttonTitle: 'Answer incoming messages in a node’s place',
+  plays: 'One moment…',
+  toExercises: 'Challenges',
   stop: (n: number, of: number) => `${n} of ${of}`,
   you: 'You',
   yourself: 'yourself',
-  answered: 'You have answered.',
+  answered: 'You have already answered.',
   accept: 'Accept',
-  refuse: 'Refuse',
+  refuse: 'Reject',
   right: {
-    yes: (protocol: string) => `Right. ${protocol} says yes, too.`,
-    no: (protocol: string) => `Right. ${protocol} says no, too.`,
-    word: (protocol: string, word: string) => `Right. ${protocol} proposes “${word}”, too.`,
+    yes: (protocol: string) => `Correct. ${protocol} also says yes.`,
+    no: (protocol: string) => `Correct. ${protocol} also says no.`,
+    word: (protocol: string, word: string) => `Correct. ${protocol} also proposes “${word}”.`,
   },
   wrong: {
     yes: (protocol: string) => `Not quite. ${protocol} says yes.`,
@@ -29,106 +32,96 @@ export const beNodeEn = {
   },
   next: 'Next',
   result: (right: number, of: number, protocol: string) =>
-    `${right} of ${of} right, as ${protocol} would answer`,
-  readAgain: 'These rules are worth another look:',
-  again: 'Another run',
+    `${right} of ${of} answers matched ${protocol}`,
+  readAgain: 'Review these rules:',
+  again: 'Try again',
   raft: {
-    words: 'What is a term, a log, a leader?',
-    task: 'Five nodes run Raft, and you are one of them. Answer as Raft would.',
-    asksForVote: (who: string, term: number) => `${who} asks for your vote in term ${term}.`,
-    leads: (who: string, term: number) => `${who} says that it leads term ${term}.`,
+    words: 'What are terms, logs and leaders?',
+    task: 'You are one of five Raft nodes. Answer each message as Raft would.',
+    asksForVote: (who: string, term: number) => `Candidate ${who} sends RequestVote for term ${term}.`,
+    leads: (who: string, term: number) => `${who} sends AppendEntries as the leader of term ${term}.`,
     sends: (who: string, term: number, words: string) =>
-      `${who} says that it leads term ${term}, and sends you ${words}.`,
-    voted: (term: number, who: string) => `You are in term ${term}, and have voted for ${who}.`,
-    notVoted: (term: number) => `You are in term ${term}, and have not voted yet.`,
-    youLead: (term: number) => `You lead term ${term}.`,
-    logs: 'What was written down',
-    entry: 'Entry',
+      `${who} sends AppendEntries with ${words}, as the leader of term ${term}.`,
+    voted: (term: number, who: string) => `You are in term ${term} and have voted for ${who}.`,
+    notVoted: (term: number) => `You are in term ${term} and have not voted yet.`,
+    youLead: (term: number) => `You are the leader of term ${term}.`,
+    logs: 'Logs',
+    entry: 'Index',
     term: (term: number) => `term ${term}`,
     newLeader: 'new leader',
     end: 'end',
     vote: (who: string) => `Vote for ${who}`,
     noVote: 'Don’t vote',
-    glossary: [
-      'All five keep the same list of words: the log.',
-      'One of them leads. It writes new words down first, and sends them to the others.',
-      'When the leader is silent, another one asks for votes. That begins a new term: 1, 2, 3 and so on.',
-    ],
+    glossary: ['All five nodes replicate the same list of commands: the log.', 'The leader appends new entries to its log and sends them to the followers.', 'A follower that gets no heartbeat times out and becomes a candidate. Each election starts a new term: 1, 2, 3 and so on.'],
     rules: {
-      terms: 'The newer term counts (Raft paper, §5.1)',
-      'one-vote': 'One vote in each term (Raft paper, §5.2)',
+      terms: 'The higher term wins (Raft paper, §5.1)',
+      'one-vote': 'One vote per term (Raft paper, §5.2)',
       'log-matching': 'Log matching (Raft paper, §5.3)',
       'election-restriction': 'Election restriction (Raft paper, §5.4.1)',
     } satisfies { readonly [rule in RaftStop['rule']]: string },
     because: {
-      newTerm: (who) => `A new term gives you a new vote, and ${who} knows as much as you do.`,
+      newTerm: (who) => `You have not voted in this new term, and ${who}’s log is as up to date as yours.`,
       askedTwice: (who) =>
-        `It is the same message once more. ${who} has your vote, and you say so again: it counts once.`,
+        `This is a duplicate request. You already voted for ${who}, so you repeat the answer. It counts once.`,
       votedAlready: (who, votedFor) =>
-        `You have one vote in a term, and ${votedFor} has it. Else ${who} could win the same term, too.`,
-      otherWon: (who) => `You wanted to lead this term, too. ${who} has won it, so you follow.`,
-      youLead: (who) => `${who}’s term is newer, so yours is over. Whoever has led votes like all others.`,
-      lateRequest: (who) => `The message took so long that ${who}’s term is over.`,
-      oldLeader: (who) => `${who} does not know yet that another term has begun. Your answer tells it.`,
-      longerLog: (who) => `${who} knows more than you do. That is what a leader should.`,
+        `You have one vote per term, and you gave it to ${votedFor}. Otherwise ${who} could also win this term.`,
+      otherWon: (who) => `You were a candidate in this term, but ${who} won, so you become a follower.`,
+      youLead: (who) => `${who}’s term is higher, so you step down and vote like any other follower.`,
+      lateRequest: (who) => `The request was delayed, and ${who}’s term is now lower than yours.`,
+      oldLeader: (who) => `${who} is a stale leader. Your reply carries the higher term, so it steps down.`,
+      longerLog: (who) => `${who}’s log is more up to date than yours, so it can have your vote.`,
       newerLog: (who) =>
-        `Your log is longer, but ${who}’s ends in a newer term. That counts first: the end of yours was never decided.`,
+        `Your log is longer, but ${who}’s last entry has a higher term, and terms are compared first. Your extra entries were never committed.`,
       shorterLog: (who) =>
-        `${who}’s log ends before yours. What it lacks may be decided, and a leader must know all that is.`,
+        `${who}’s log is shorter than yours. The missing entries may be committed, and a leader must have every committed entry.`,
       olderLog: (who) =>
-        `${who}’s log is longer, but it ends in an older term than yours. That counts first: a leader must know all that is decided.`,
-      nextEntry: () => 'The entry before it is the same in both logs. Then all before that are, too.',
-      missedOne: (who) => `You lack the entry before it, and a log has no gaps. Now ${who} sends you both.`,
+        `${who}’s log is longer, but its last entry has a lower term, and terms are compared first. A leader must have every committed entry.`,
+      nextEntry: () => 'The previous entry matches in both logs, so all earlier entries match too.',
+      missedOne: (who) => `You are missing the previous entry, and a log can’t have gaps. ${who} will now send both.`,
       otherBefore: (who) =>
-        `The entry before it is another one in your log. Now ${who} looks for the last one that you both have.`,
+        `The previous entry differs in your log. ${who} now goes back to the last entry that matches.`,
       otherWord: () =>
-        'The leader’s log counts. What you have in that place was never decided, and is struck out.',
+        'The leader’s log wins. Your conflicting entry was never committed, so it is overwritten.',
     } satisfies RaftBecause as RaftBecause,
   },
   paxos: {
-    words: 'What is a number, a promise?',
-    task: 'Five nodes agree on a word, each time on another one, and you are one of them. Answer as Paxos would.',
-    asksPromise: (who: string, number: number) => `${who} wants to propose something, with number ${number}.`,
+    words: 'What are ballots and promises?',
+    task: 'You are one of five Paxos nodes. Each question is a new instance. Answer as Paxos would.',
+    asksPromise: (who: string, number: number) => `Phase 1: ${who} sends Prepare for ballot ${number}.`,
     proposes: (who: string, number: number, word: string) =>
-      `${who} proposes “${word}”, with number ${number}.`,
+      `Phase 2: ${who} asks you to accept “${word}” in ballot ${number}.`,
     promised: (number: number) =>
-      number === 0
-        ? 'You have promised nothing yet.'
-        : `You have promised to accept nothing with a number below ${number}.`,
-    accepted: (number: number, word: string) => `You have accepted “${word}”, with number ${number}.`,
+      number === 0 ? 'You have made no promise yet.' : `You have promised to reject ballots below ${number}.`,
+    accepted: (number: number, word: string) => `You accepted “${word}” in ballot ${number}.`,
     promise: 'Promise',
     whichWord: (wanted: string, number: number) =>
-      `You want “${wanted}”, and have three promises for number ${number}. What do you propose?`,
+      `You want “${wanted}” and have three promises for ballot ${number}. Which value do you propose?`,
     told: (who: string, number: number, word: string) =>
-      `${who} has accepted “${word}”, with number ${number}.`,
+      `${who} accepted “${word}” in ballot ${number}.`,
     propose: (word: string) => `Propose “${word}”`,
     highestWord: (word: string) =>
-      `Of all that you were told, “${word}” has the highest number. It may be chosen already, so you may not propose your own.`,
-    glossary: [
-      'Somebody proposes a word. If three of the five accept it, it is chosen, once and for all.',
-      'Two may want to propose at once. So each takes a number first, higher than all that it has heard of.',
-      'Then it asks for promises: “Accept nothing with a lower number.” With three promises it proposes.',
-    ],
+      `Of the values in the promises, “${word}” has the highest ballot. It may already be chosen, so you must not propose your own.`,
+    glossary: ['A proposer proposes a value. Once a quorum (three of five acceptors) accepts it, it is chosen and never changes.', 'Proposers can compete, so each first picks a ballot number that is higher than any it has seen.', 'In phase 1 it asks the acceptors to promise to reject lower ballots. With three promises, it proposes a value in phase 2.'],
     rules: {
-      promise: 'Promise, unless a higher number has your promise (Paxos Made Simple, phase 1)',
-      accept: 'Accept, unless a higher number has your promise (Paxos Made Simple, phase 2)',
-      propose: 'Propose the accepted word with the highest number (Paxos Made Simple, phase 2)',
+      promise: 'Promise, unless you have promised a higher ballot (Paxos Made Simple, phase 1)',
+      accept: 'Accept, unless you have promised a higher ballot (Paxos Made Simple, phase 2)',
+      propose: 'Propose the accepted value with the highest ballot (Paxos Made Simple, phase 2)',
     } satisfies { readonly [rule in (PaxosStop | WordStop)['rule']]: string },
     because: {
-      newerNumber: () => 'Your promise keeps lower numbers out. A higher one gets a promise, too.',
+      newerNumber: () => 'A promise rules out only lower ballots, so you can still promise a higher one.',
       tellsWord: (who, word) =>
-        `The number is higher. You also tell ${who} that you have accepted “${word}”: it may be chosen already, so ${who} has to propose it, unless another promise tells of a newer word.`,
+        `The ballot is higher. Your promise reports that you accepted “${word}”. It may already be chosen, so ${who} must propose it, unless another promise reports a value from a higher ballot.`,
       notAsked: () =>
-        'Nobody asked for your promise: that message got lost. The number is high enough, and nothing else counts.',
+        'The Prepare was lost, so you never promised this ballot. That doesn’t matter: the ballot is high enough.',
       otherWord: (who, word) =>
-        `You may accept another word. If “${word}” had been chosen, ${who} would have heard of it, and would propose it.`,
-      lateNumber: (who) => `A higher number has your promise. ${who} can try again with one above that.`,
+        `You may accept a different value. If “${word}” had been chosen, ${who} would have found it in phase 1 and proposed it.`,
+      lateNumber: (who) => `You have promised a higher ballot. ${who} can retry with a ballot above that.`,
       brokenPromise: (who) =>
-        `${who} had your promise, too, but then a higher number got it. What you promise last counts.`,
+        `You promised ${who}’s ballot, but later promised a higher one. The highest promise counts.`,
       newerAccepted: () =>
-        'The message comes late: meanwhile you have accepted something with a higher number.',
+        'The message is late: you have since accepted a value in a higher ballot.',
       sameWord: () =>
-        'It is the very word that you have accepted. But a higher number has your promise, and only numbers count.',
+        'It is the value that you accepted, but you have promised a higher ballot. Only the ballot counts.',
     } satisfies PaxosBecause as PaxosBecause,
   },
 };

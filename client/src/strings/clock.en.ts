@@ -1,31 +1,31 @@
-/** A node's clock, and what is wrong with it, in English. */
+/** English text for clock faults: a clock that runs at the wrong rate, jumps ahead or stops. */
 export const clockEn = {
-  open: 'Its clock…',
-  choices: 'Its clock',
-  slow: 'Half as fast',
-  fast: 'Twice as fast',
-  ahead: 'Set ahead 8 s',
-  back: 'Stop for 8 s',
+  open: 'Clock speed…',
+  choices: 'Clock speed',
+  slow: 'Half speed',
+  fast: 'Double speed',
+  ahead: 'Jump ahead 8 s',
+  back: 'Freeze for 8 s',
   isSlow: 'slow clock',
   isFast: 'fast clock',
-  of: (name: string) => `Clock of ${name}`,
-  isAhead: (by: string) => `set ahead by ${by}`,
-  isBehind: (by: string) => `has stood still for ${by}`,
+  of: (name: string) => `${name}’s clock`,
+  isAhead: (by: string) => `jumped ahead by ${by}`,
+  isBehind: (by: string) => `frozen for ${by}`,
   rate: (rate: number) =>
-    rate < 1 ? `goes ${Math.round(1 / rate)} times too slow` : `goes ${rate} times too fast`,
+    rate < 1 ? `runs ${Math.round(1 / rate)}× too slow` : `runs ${rate}× too fast`,
 };
 
-/** Who believes in a lease, in English. */
+/** English text for the lease panel and the stale read scenario. */
 export const leasesEn = {
   title: 'Leases',
-  held: 'may answer reads alone, as it thinks',
-  granted: 'helps nobody else to lead',
-  both: 'two at once: reads may be old',
+  held: 'holds a lease: serves reads locally',
+  granted: 'granted a lease: supports no other leader',
+  both: 'leases overlap: reads may be stale',
   drift: 'Slow the leader’s clock',
-  driftTitle: 'Slows the leader’s clock and partitions it, and then changes a value on the majority side',
-  /** What is written in that story, and under which path. */
+  driftTitle: 'Slows the leader’s clock, partitions the leader, then changes a value on the majority side',
+  /** The path that the stale read scenario writes to, followed by its old and new values. */
   lunch: 'lunch',
   before: 'pizza',
   after: 'bulgogi',
-  now: (name: string) => `${name} still answers reads alone.`,
+  now: (name: string) => `${name} still serves reads from its lease.`,
 };

@@ -1,61 +1,63 @@
 import { num } from './sentence.js';
 
-/** Rights in a room, whose it is, and what was refused, in English. */
+/** English text for room permissions, the host's identity and rejected changes to the room. */
 export const controlEn = {
-  title: 'Who may do what',
-  /** A new room's words, which its host's language decides, and how to set others. */
+  title: 'Permissions',
+  /**
+   * The default topic and preset commands of a new room. The host's language determines which set is used.
+   */
   words: {
     about: 'What is for lunch?',
     ready: ['kimbap', 'bulgogi', 'pizza', 'noodles'],
     typing: false,
   },
-  /** This tab's rights. */
+  /** Describes what this tab is permitted to do. */
   own: {
     host: 'You are the host.',
-    coHost: 'You are co-host: you may do all but appoint others and end the room.',
-    nothing: 'The host lets nobody else crash a node.',
-    'own-node': 'You may crash and restart your own node.',
-    everything: 'You may do all that the host does with the lab.',
-    watching: 'This page only watches.',
+    coHost: 'You are a co-host: you can do everything except appoint co-hosts and end the room.',
+    nothing: 'The host does not allow students to crash nodes.',
+    'own-node': 'You can crash and restart your own node.',
+    everything: 'You can control the cluster as the host does.',
+    watching: 'This page is watch-only.',
   },
   coHost: 'co‑host',
-  actions: (name: string) => `More for ${name}`,
+  actions: (name: string) => `Actions for ${name}`,
   appoint: 'Make co-host',
   appointTitle:
-    'May then do all that you may, also while you are away, but for appointing others and ending the room',
-  dismiss: 'Dismiss as co-host',
+    'A co-host can do everything except appoint co-hosts and end the room, even while you are offline',
+  dismiss: 'Revoke co-host',
   rename: 'Rename',
   newName: (name: string) => `New name for ${name}`,
   save: 'Save',
   remove: 'Remove',
-  removeTitle: 'Sends this tab away, until it is let in again.',
-  readmit: (name: string) => `Let ${name} in again`,
-  dismissFirst: 'A co-host can’t be removed: the host dismisses it first.',
-  hostKey: 'Host’s key',
+  removeTitle: 'Removes this tab from the room until you readmit it.',
+  readmit: (name: string) => `Readmit ${name}`,
+  dismissFirst: 'The host must revoke the co-host role first.',
+  hostKey: 'Host key',
   trust: {
-    own: 'Link and QR code carry it, so that no server can pass off another host as you.',
-    link: 'The link named this host.',
+    own: 'The link and QR code include this key, so a server can’t impersonate you.',
+    link: 'This key matches the one in your link.',
     'first-use':
-      'You came in by the code alone, so this tab has trusted the first host it met. Compare the key with the host’s screen.',
+      'You joined with the code only, so this tab trusted the first host key it received. Compare it with the host’s screen.',
   },
-  lied: 'The server lied',
+  lied: 'Host key mismatch',
   liedText: (code: string) =>
-    `Behind ${code} it has put a room of another host than your link names. This tab takes no part in it.`,
-  liedNext: 'Ask the host for the link again. If the true room comes after all, this page goes on into it.',
-  reopened: (time: string) => `You come back to a room of ${time}, and nobody else is here.`,
-  goOn: 'Go on with it',
+    `For ${code}, the server offered a room whose host differs from the one in your link. This tab has not joined it.`,
+  liedNext: 'Ask the host for the link again. If the real room appears, this page joins it.',
+  reopened: (time: string) => `You have reopened a room from ${time}. No other tabs are here.`,
+  goOn: 'Continue',
   openNew: 'Open a new room',
-  refused: (n: number) => `${num(n)} refused`,
-  refusedText: 'These changes of the room were not made here.',
+  refused: (n: number) => `${num(n)} rejected`,
+  refusedText: 'These changes to the room were not applied here.',
 };
 
-/** Whether the server introduces tabs to each other, in English. */
+/** English text for the control that turns signaling off and on. */
 export const introductionsEn = {
-  stop: 'Unplug the server',
-  resume: 'Plug the server in',
-  stopped: 'The server introduces nobody now; the cluster goes on.',
-  stillRelays: 'The server is not quite unplugged: some tabs reach each other only through it.',
-  title: 'Every tab that can do without gives up its connection to the server, which goes on serving pages.',
+  stop: 'Disconnect server',
+  resume: 'Reconnect server',
+  stopped: 'Signaling is off, so new tabs can’t connect. The cluster keeps running.',
+  stillRelays: 'The server is still relaying for tabs that can’t connect directly.',
+  title: 'Disconnects every tab that does not need the server’s relay. The server still serves pages.',
   waits:
-    'Pages are still served, but a tab that is opened or reloaded now waits until the host introduces again.',
+    'Pages still load, but a new or reloaded tab must wait until the host reconnects the server.',
 };

@@ -1,20 +1,22 @@
-/** What a command costs, protocol by protocol. */
+import { counted } from './sentence.js';
+
+/** English text for the panel that compares the cost of one command across protocols. */
 export const costsEn = {
-  title: 'What a command costs',
-  hint: 'commands, one after the other. Heartbeats are left out.',
-  count: (commands: number) => `Count ${commands}`,
-  counting: (done: number, of: number) => `${done} of ${of} …`,
-  incomplete: 'The nodes could not tell all that they did. Slow the lab down and count again.',
+  title: 'Cost per command',
+  hint: 'commands, sent one at a time. Heartbeats are not counted.',
+  count: (commands: number) => `Measure ${commands}`,
+  counting: (done: number, of: number) => `${done} of ${of}…`,
+  incomplete: 'The nodes could not report every event. Lower the speed and measure again.',
   disturbed:
-    'Other entries came in between. Count again; or, where somebody is here or wants the chalk, start anew and count first: their tabs renew their places.',
+    'Other entries interfered, so measure again. Presence and locks keep renewing their sessions: if they are in use, start a new run and measure first.',
   protocol: 'protocol',
-  of: (protocol: string, nodes: number) => `${protocol}, ${nodes} nodes`,
+  of: (protocol: string, nodes: number) => `${protocol}, ${counted(nodes, 'node')}`,
   elsewhere: 'via another node',
   simulated: 'simulated',
   messages: 'messages',
   bytes: 'bytes',
   writes: 'disk writes',
-  bytesHint: 'A room sends more bytes: its names are longer.',
+  bytesHint: 'A real room sends more bytes because its node IDs are longer.',
   delays: 'message delays',
-  delaysHint: 'The longest chain of messages that wait for each other',
+  delaysHint: 'The longest chain of messages in which each depends on the previous one',
 };

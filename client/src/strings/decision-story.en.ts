@@ -1,32 +1,33 @@
-import { num } from './sentence.js';
+import { num, plural } from './sentence.js';
 
-/** The story of single-decree Paxos, in English. Names and values come marked already. */
+/**
+ * English text for the narration of single-decree Paxos. Names and values in the arguments are already marked
+ * with `isolated` or `quoted`.
+ */
 export const decisionStoryEn = {
   moments: {
-    asks: (node: string) => `${node} asks`,
+    asks: (node: string) => `${node} prepares`,
     proposes: (value: string) => `${value} proposed`,
-    bound: (value: string) => `${value} again`,
+    bound: (value: string) => `${value} adopted`,
     chosen: (value: string) => `${value} chosen`,
   },
-  nothing: 'Nothing is chosen yet.',
-  nothingWhy: 'Anybody may propose a value. One alone is chosen, once and for all.',
-  tooFew: 'Nothing can be chosen.',
-  asks: (node: string) => `${node} wants to propose a value.`,
-  over: (node: string, older: string) => `${node} wants to propose, too, with a higher number than ${older}.`,
+  nothing: 'No value is chosen yet.',
+  nothingWhy: 'Any node may propose a value. Only one is chosen, and it never changes.',
+  tooFew: 'No quorum: nothing can be chosen.',
+  asks: (node: string) => `Phase 1: ${node} sends Prepare.`,
+  over: (node: string, older: string) => `Phase 1: ${node} prepares a higher ballot than ${older}.`,
   asksWhy: (promises: number, of: number, ballot: number) =>
-    `${promises} of ${of} ${promises === 1 ? 'has' : 'have'} promised to accept nothing older than ballot ${num(ballot)}.`,
-  proposes: (node: string, value: string) => `${node} proposes “${value}”.`,
+    `${promises} of ${of} acceptors ${plural(promises, 'has', 'have')} promised to reject ballots below ${num(ballot)}.`,
+  proposes: (node: string, value: string) => `Phase 2: ${node} proposes “${value}”.`,
   proposesWhy: (votes: number, of: number, needed: number) =>
-    votes < needed
-      ? `${votes} of ${of} ${votes === 1 ? 'has' : 'have'} accepted it, and it takes ${needed}.`
-      : `${votes} of ${of} have accepted it. Nobody has heard of so many yet.`,
-  bound: (node: string, value: string) => `${node} has to propose “${value}”.`,
+    votes < needed ? `${votes} of ${of} acceptors ${plural(votes, 'has', 'have')} accepted it. The quorum is ${needed}.` : `${votes} of ${of} acceptors have accepted it: a quorum, but no node has learned that yet.`,
+  bound: (node: string, value: string) => `Phase 2: ${node} must propose “${value}”.`,
   boundWhy: (votes: number, of: number) =>
-    `Somebody had accepted it before, so it may be chosen already. Now ${votes} of ${of} ${votes === 1 ? 'has' : 'have'}.`,
-  accepted: (value: string) => `“${value}” is left half way.`,
-  acceptedWhy: 'Nobody proposes now. Whoever does next first asks what the others have accepted.',
+    `A promise reported it as accepted, so it may already be chosen. Accepted now by ${votes} of ${of}.`,
+  accepted: (value: string) => `“${value}” has been accepted.`,
+  acceptedWhy: 'No proposer is active. In phase 1, the next one asks a quorum what it has accepted.',
   chosen: (value: string) => `“${value}” is chosen.`,
   chosenWhy: (votes: number, of: number) =>
-    `${votes} of ${of} have accepted it. Whatever anybody proposes now, it stays.`,
-  stays: (value: string) => `“${value}” stays chosen.`,
+    `A quorum (${votes} of ${of}) accepted it. Later proposals can’t change it.`,
+  stays: (value: string) => `“${value}” remains chosen.`,
 };

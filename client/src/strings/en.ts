@@ -2,17 +2,17 @@ import { controlEn, introductionsEn } from './control.en.js';
 import { errorsEn } from './errors.en.js';
 import { groupsEn } from './groups.en.js';
 import { protocolNamesEn } from './protocol-names.en.js';
-import { num } from './sentence.js';
+import { counted, num } from './sentence.js';
 
 /**
- * The texts of the page, in English, but for those of a run's screens, which stand in `run.en.ts`. Other languages have the same keys, or they don't
- * compile.
+ * English text for the pages outside a run. The text for the screens of a run is in `run.en.ts`. Other
+ * languages must have the same keys in order to compile.
  */
 export const en = {
   other: '한국어',
   tagline: 'Every tab is a node.',
 
-  theme: { dark: 'Dark', light: 'Light', title: 'Change between dark and light' },
+  theme: { dark: 'Dark', light: 'Light', title: 'Switch between dark and light' },
   languageTitle: '한국어로 보기',
 
   common: {
@@ -22,12 +22,12 @@ export const en = {
     close: 'Close',
     dismiss: 'Dismiss',
     all: 'all',
-    remove: 'End',
+    remove: 'Clear',
     onlyHost: (host: string) => `Only ${host}, the host, can do this.`,
     theHost: 'The host',
-    notRunning: 'Nothing runs now.',
-    notWatching: 'A watching page sends no commands.',
-    isPast: 'This is what was before. Go back to now first.',
+    notRunning: 'No protocol is running.',
+    notWatching: 'A watch-only page can’t send commands.',
+    isPast: 'You are viewing the past. Go back to now first.',
     crashed: 'This tab’s node has crashed.',
     ms: (ms: number) => (ms >= 1000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.round(ms)} ms`),
     copied: 'Copied',
@@ -35,34 +35,34 @@ export const en = {
   },
 
   front: {
-    what: 'Turn the tabs of a classroom into a cluster: each tab is a real node, and everyone watches them agree.',
+    what: 'Turn a classroom’s browser tabs into a cluster, and watch real nodes reach consensus.',
     hostTitle: 'Open a room',
-    hostText: 'You pick who votes and at what pace it runs.',
+    hostText: 'You choose the protocol, the voters and the speed.',
     name: 'Your name',
     hostButton: 'Open a room',
     joinTitle: 'Join a room',
-    joinText: 'With the code on the screen in front, or its link.',
+    joinText: 'Use the code on the projector, or a link.',
     code: 'Code or link',
     codeHint: 'maple-otter-42',
     joinButton: 'Join',
-    watchButton: 'Only watch',
-    keptTitle: 'Come back',
-    keptText: 'This browser was these nodes. Coming back under the same name brings back the same disk.',
-    inUse: (name: string) => `A tab of this browser is ${name} now.`,
+    watchButton: 'Watch only',
+    keptTitle: 'Rejoin',
+    keptText: 'These nodes are stored in this browser. Rejoin under the same name to get the same disk.',
+    inUse: (name: string) => `${name} is open in another tab of this browser.`,
     keptButton: (name: string, room: string) => `${name} in ${room}`,
-    needName: 'Write a name first.',
-    needCode: 'Write the code first.',
-    check: 'Before class: check this room’s network',
-    alone: 'Alone? Try it in a class of your own',
+    needName: 'Enter your name first.',
+    needCode: 'Enter the code first.',
+    check: 'Before class: check the network',
+    alone: 'On your own? Try a simulated cluster',
     working: 'One moment…',
   },
 
   joining: {
     title: 'Joining',
-    leave: 'Stop',
+    leave: 'Cancel',
     waiting: (name: string, seconds: number) =>
-      `A tab may still be ${name} here. If it does not answer within ${seconds} s, this one takes its place.`,
-    succeeded: 'Another tab has taken over as this node while this one slept. Use that one.',
+      `Another tab may still be running ${name}. If it does not respond within ${seconds} s, this tab takes over.`,
+    succeeded: 'Another tab took over this node while this tab was asleep. Use that tab.',
     slow: 'This is taking longer than usual. Still waiting… If nothing happens, close other tabs and reload.',
     noServer:
       'The server is not responding. Still trying… Check your network, and that the server is running.',
@@ -83,87 +83,77 @@ export const en = {
     'load-failed': errorsEn['load-failed'],
     'no-links':
       'This browser can’t reach other tabs: it has no WebRTC, and the server does not relay. Use another browser.',
-    'not-kept': 'This browser does not keep the room any more. Leave a tab open until the lesson ends.',
-    'mixed-versions': 'Another tab here is older or newer than this one. Reload both.',
-    'packet-too-large': 'This tab sent the server too much at once and was cut off for a moment.',
+    'not-kept': 'This browser can no longer save the room. Leave a tab open until the lesson ends.',
+    'mixed-versions': 'Another tab in this room runs a different version. Reload both.',
+    'packet-too-large': 'This tab sent the server too much at once and was briefly disconnected.',
   },
 
   problem: {
-    title: 'That did not work',
+    title: 'Something went wrong',
     overTitles: {
       ended: 'This room has ended',
       removed: 'This tab was removed',
     },
-    again: 'To the front page',
+    again: 'Home page',
     retry: 'Try again',
     openNew: 'Open a new room',
     endedAt: (time: string) =>
-      `It ended on ${time}. While this page is open, it tells that to everybody who comes back to the room.`,
+      `It ended on ${time}. While this page is open, it notifies every tab that rejoins.`,
     typed: (code: string) =>
-      `You asked for “${code}”. A code looks like maple-otter-42: two words and a number.`,
+      `You entered “${code}”. A code is two words and a number, like maple-otter-42.`,
   },
 
   errors: errorsEn,
 
   lobby: {
-    ask: 'Ask something…',
+    ask: 'New poll…',
     scan: 'Scan to join',
     orOpen: 'or open',
-    andType: 'and type',
+    andType: 'and enter',
     copy: 'Copy link',
-    wholeScreen: 'Show the code large',
+    wholeScreen: 'Enlarge the code',
     openTabs: 'Open 5 tabs here',
-    openTabsTitle: 'Opens five more tabs of this browser, each a node of its own',
-    blocked: 'The browser held some tabs back: allow pop-ups for this page.',
-    serverOnly: 'This server only introduces tabs to each other. Once they have met it may be unplugged.',
+    openTabsTitle: 'Opens five more tabs in this browser, each with its own node',
+    blocked: 'The browser blocked some tabs. Allow pop-ups for this page.',
+    serverOnly: 'The server only does signaling. Connected tabs keep working without it.',
     serverRelays: 'Some tabs reach each other only through this server. Leave it running.',
-    serverOffline: 'The server is away. The room goes on; nobody new can join by the code.',
-    serverConnecting: 'Looking for the server…',
+    serverOffline: 'The server is offline. The room keeps running, but new tabs can’t join with the code.',
+    serverConnecting: 'Connecting to the server…',
     check: 'Check the network',
-    warns: 'Does a phone warn that this is not private? Press Advanced (Safari: Show Details), and go on.',
+    warns: 'If a phone warns that the connection is not private, tap Advanced (Safari: Show Details) and continue.',
     changeAddress: 'Change address',
-    changeAddressTitle: 'This computer is in several networks. Choose the one that the class is in.',
-    noLan: 'This address works on this machine only.',
+    changeAddressTitle: 'This computer is on several networks. Choose the one that the class uses.',
+    noLan: 'This address works only on this computer.',
     mesh: 'Mesh',
     reachable: (there: number, all: number) => `${there} of ${all} reachable`,
     unreached: (names: readonly string[]) =>
-      `No way from here to ${names.join(', ')}: this Wi-Fi may keep devices apart. Use a phone’s hotspot, or start the server without --relay off.`,
-    meshLegend: ['filled: will vote', 'outlined: watches', 'dotted: connecting', 'dashed: by a server'],
-    tabs: (n: number) => (n === 1 ? '1 tab' : `${n} tabs`),
+      `Can’t reach ${names.join(', ')}: this Wi-Fi may isolate devices. Use a phone’s hotspot, or start the server without --relay off.`,
+    meshLegend: ['filled: voter', 'outlined: non-voter', 'dotted: connecting', 'dashed: relayed'],
+    tabs: (n: number) => counted(n, 'tab'),
     counts: (vote: number, watch: number, closed: number) =>
-      [`${vote} vote`, `${watch} watch`, ...(closed === 0 ? [] : [`${closed} gone`])].join(', '),
-    votes: 'votes',
-    watches: 'watches',
-    willVote: (name: string) => `${name} votes`,
-    what: 'What shall the class run?',
+      [counted(vote, 'voter'), counted(watch, 'non-voter'), ...(closed === 0 ? [] : [`${closed} offline`])].join(', '),
+    votes: 'voter',
+    watches: 'non-voter',
+    willVote: (name: string) => `${name} is a voter`,
+    what: 'Choose a protocol',
     voters: 'Voters',
     survives: (k: number | null) =>
-      k === null
-        ? 'nobody yet'
-        : k === 0
-          ? 'survives no crash'
-          : k === 1
-            ? 'survives 1 crash'
-            : `survives ${k} crashes`,
+      k === null ? 'none yet' : `tolerates ${k === 0 ? 'no crashes' : counted(k, 'crash', 'crashes')}`,
     bears: (liars: number, crashes: number) =>
-      liars === 0 && crashes === 0
-        ? 'survives no crash and no liar'
-        : `survives ${liars === 0 ? 'no liar' : liars === 1 ? '1 liar' : `${liars} liars`}, ${liars === 0 ? 'but' : 'or'} ${crashes === 1 ? '1 crash' : `${crashes} crashes`}`,
+      liars > 0 ? `tolerates f = ${counted(liars, 'Byzantine node')} (n ≥ 3f + 1) or ${counted(crashes, 'crash', 'crashes')}` : `tolerates ${crashes === 0 ? 'no crashes and' : `${counted(crashes, 'crash', 'crashes')} but`} no Byzantine nodes`,
     suggest: 'Suggest',
-    handRound: 'Hand the vote round',
-    youAreIn: 'You are in.',
-    keepOn: 'Keep this screen on: while it is dark, your node is gone.',
+    handRound: 'Rotate voters',
+    youAreIn: 'You have joined.',
+    keepOn: 'Keep this screen on: your node is offline while it is locked.',
     electionTakes: (time: string) => `an election takes about ${time}`,
     start: (protocol: string) => `Start ${protocol}`,
-    willStart: (host: string) => `${host} will start.`,
-    votersNone: 'Choose who votes.',
+    willStart: (host: string) => `Waiting for ${host} to start.`,
+    votersNone: 'Choose the voters.',
     votersFew: (protocol: string, min: number) =>
-      min === 3
-        ? 'Two voters survive no crash: choose one, or three and more.'
-        : `${protocol} takes ${min} voters and more, or one alone to try it.`,
-    votersMany: 'At most nine can vote.',
+      min === 3 ? 'Two voters tolerate no crashes. Choose one, or at least three.' : `${protocol} needs at least ${min} voters, or one for a test.`,
+    votersMany: 'Choose at most nine voters.',
     running: (protocol: string) => `${protocol} is running.`,
-    toStage: 'To the Stage',
+    toStage: 'View cluster',
     stop: 'Stop',
   },
 
@@ -179,25 +169,25 @@ export const en = {
     self: 'this tab',
     connecting: 'connecting',
     direct: 'direct',
-    turn: 'through TURN',
-    relayed: 'through the server',
-    backoff: 'trying again',
-    silent: 'silent',
-    indirect: 'over other tabs',
+    turn: 'via TURN',
+    relayed: 'via the server',
+    backoff: 'reconnecting',
+    silent: 'not responding',
+    indirect: 'via other tabs',
     closed: 'closed',
-    hidden: 'tab hidden',
+    hidden: 'in background',
     crashed: 'closed or asleep',
     left: 'left',
-    watching: 'watching page',
+    watching: 'watch-only',
   },
 
-  /** Kinds of devices, by what a tab tells of its browser. */
+  /** Labels for the device type that a tab reports. */
   devices: { laptop: 'laptop', phone: 'phone', tablet: 'tablet' } as { readonly [device: string]: string },
   otherBrowser: 'Browser',
 
   views: {
     lobby: 'Room',
-    stage: 'Stage',
+    stage: 'Cluster',
     mine: 'My node',
     label: 'Views',
     notLoaded:
@@ -205,37 +195,37 @@ export const en = {
   },
 
   bar: {
-    more: 'Language, theme, keys',
-    wall: 'The wall',
+    more: 'Language, theme, shortcuts',
+    wall: 'Projector',
     wallTitle:
-      'A page for the projector: the story, the question and the code, and nothing to press. Or press w here',
+      'Opens the projector view: the headline, polls and the room code, without controls. Or press w here',
     code: 'Show the code and the QR code',
-    voters: (n: number) => (n === 1 ? '1 voter' : `${n} voters`),
+    voters: (n: number) => counted(n, 'voter'),
     watching: (n: number) => `${n} watching`,
-    clients: (n: number) => (n === 1 ? '1 client' : `${n} clients`),
+    clients: (n: number) => counted(n, 'client'),
     realTime: 'real time',
     slower: (times: number) => `${num(times)}× slower`,
-    pace: 'Pace',
+    pace: 'Speed',
     pause: 'Pause',
     resume: 'Resume',
     paused: 'paused',
     space: 'space',
-    keys: 'Keys',
+    keys: 'Shortcuts',
     leave: 'Leave',
-    leaveTitle: 'Leave the room for good. Closing the tab is a crash, not this.',
-    calm: 'Repair all',
-    calmTitle: 'End all faults and lies, restart what was crashed, resume',
+    leaveTitle: 'Leave the room permanently. Closing the tab counts as a crash instead.',
+    calm: 'Heal all',
+    calmTitle: 'Heal the network, clear all faults, restart crashed nodes and resume',
     openAgain: (names: string) =>
-      `Gone: ${names}. Unlock the phone, or open the tab again, by its link or under its name.`,
+      `Offline: ${names}. Unlock the phone, or reopen the tab with its link or the same name.`,
   },
 
   look: {
-    unknown: 'not heard of yet',
+    unknown: 'no report yet',
     running: '',
-    candidate: 'asks for votes',
+    candidate: 'candidate',
     leader: 'leader',
     'stale-leader': 'stale leader',
-    cut: 'cut off',
+    cut: 'partitioned',
     silent: 'silent',
     crashed: 'crashed',
     left: 'left',

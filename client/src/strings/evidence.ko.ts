@@ -4,16 +4,16 @@ import { josa } from './josa.js';
 import { num } from './sentence.js';
 
 const places: { readonly [Kind in SlotKind]: (a: number, b: number) => string } = {
-  'pre-prepare': (view, sequence) => `뷰 ${num(view)}, 순번 ${num(sequence)}에서 제안한 것`,
-  prepare: (view, sequence) => `뷰 ${num(view)}, 순번 ${num(sequence)}에서 동의한 것`,
-  checkpoint: (sequence) => `순번 ${num(sequence)}에서의 상태`,
-  'new-view': (view) => `뷰 ${num(view)}의 시작`,
-  entry: (term, index) => `임기 ${num(term)}의 ${num(index)}번 항목`,
+  'pre-prepare': (view, sequence) => `뷰 ${num(view)}, 순번 ${num(sequence)}의 PRE-PREPARE`,
+  prepare: (view, sequence) => `뷰 ${num(view)}, 순번 ${num(sequence)}의 PREPARE`,
+  checkpoint: (sequence) => `순번 ${num(sequence)}의 체크포인트`,
+  'new-view': (view) => `뷰 ${num(view)}의 NEW-VIEW`,
+  entry: (term, index) => `임기 ${num(term)}의 ${num(index)}번 엔트리`,
   vote: (term) => `임기 ${num(term)}의 투표`,
   broadcast: (_incarnation, sequence) => `${num(sequence)}번 메시지의 내용`,
-  accept: (ballot) => `${num(ballot)}번 제안의 값`,
-  accepted: (ballot) => `${num(ballot)}번 제안에서 수락한 값`,
-  value: (ballot, slot) => `${num(ballot)}번 제안, ${num(slot)}번 슬롯의 값`,
+  accept: (ballot) => `제안 번호 ${num(ballot)}의 값`,
+  accepted: (ballot) => `제안 번호 ${num(ballot)}에서 수락한 값`,
+  value: (ballot, slot) => `제안 번호 ${num(ballot)}, ${num(slot)}번 슬롯의 값`,
   transaction: (epoch, counter) => `에포크 ${num(epoch)}의 ${num(counter)}번 트랜잭션`,
   promise: (epoch) => `에포크 ${num(epoch)}의 약속`,
 };
@@ -23,46 +23,36 @@ const fields: { readonly [field: string]: string } = {
   digest: '다이제스트',
   sequence: '순번',
   view: '뷰',
-  viewChanges: '뷰 변경',
-  prePrepare: 'pre-prepare',
-  prePrepares: 'pre-prepare 목록',
+  viewChanges: 'VIEW-CHANGE 목록',
+  prePrepare: 'PRE-PREPARE',
+  prePrepares: 'PRE-PREPARE 목록',
 };
 
-/** Nodes that have contradicted themselves, in Korean. */
+/** Korean text for the evidence that a node has equivocated. */
 export const evidenceKo: typeof evidenceEn = {
   title: '증거',
   summaries: {
-    signed: (names, count) => {
-      if (names !== null) return `${names.join(', ')}: 스스로 한 서명이 거짓말을 증명합니다`;
-      return count === 1
-        ? '누군가의 서명이 스스로 거짓말을 증명합니다'
-        : `노드 ${count}개의 서명이 스스로 거짓말을 증명합니다`;
-    },
-    unsigned: (names, count) => {
-      if (names !== null) return `${josa(names.join(', '), '이/가')} 서로 다른 말을 했습니다`;
-      return count === 1
-        ? '누군가 두 노드에게 서로 다른 말을 했습니다'
-        : `노드 ${count}개가 서로 다른 말을 했습니다`;
-    },
+    signed: (names, count) => `${josa(names === null ? `노드 ${count}개` : names.join(', '), '이/가')} 비잔틴임이 서명으로 증명되었습니다`,
+    unsigned: (names, count) => `${josa(names === null ? `노드 ${count}개` : names.join(', '), '이/가')} 모순된 메시지를 보냈다는 보고가 있습니다`,
   },
   showWho: '누구인지 보기',
   show: '보기',
-  none: '이 실행에는 없습니다.',
+  none: '이 실행에는 증거가 없습니다.',
   field: (name) => fields[name] ?? name,
-  says: (name, place) => `${josa(name, '이/가')} 두 가지로 말했습니다: ${place}`,
+  says: (name, place) => `${name}의 모순된 메시지: ${place}`,
   conflicting: (name, message, view, sequence) =>
     `${josa(name, '이/가')} 뷰 ${num(view)}, 순번 ${num(sequence)}에서 서로 모순되는 ${message} 두 개에 서명했습니다.`,
   request: '요청',
   commands: (commands) =>
     commands.length === 0 ? '빈 요청(null)' : commands.map((command) => `“${command}”`).join(', '),
   place: (kind, a, b) => (Object.hasOwn(places, kind) ? places[kind as SlotKind](a, b) : kind),
-  statement: (which) => `진술 ${which}`,
-  passedOn: (name) => `${josa(name, '이/가')} 전함`,
-  wasTold: (name) => `${josa(name, '이/가')} 들은 말`,
+  statement: (which) => `메시지 ${which}`,
+  passedOn: (name) => `${name} 경유`,
+  wasTold: (name) => `${josa(name, '이/가')} 받은 내용`,
   signature: '서명',
-  signed: (name) => `둘 다 ${josa(name, '이/가')} 서명했습니다. 누구나 확인할 수 있어요.`,
-  unsigned: '서명이 없습니다. 각자 들었다는 말일 뿐, 아무도 증명할 수 없어요.',
-  foundBy: (name) => `${josa(name, '이/가')} 찾았고, 이 탭이 확인했습니다.`,
+  signed: (name) => `둘 다 ${josa(name, '이/가')} 서명했으므로 어느 노드든 검증할 수 있습니다.`,
+  unsigned: '서명이 없습니다. 수신자의 주장일 뿐이어서 증명할 수 없습니다.',
+  foundBy: (name) => `${josa(name, '이/가')} 발견했고, 이 탭이 검증했습니다.`,
   differs: '다름',
   of: (at, all) => `${all}개 중 ${at}번째`,
   earlier: '이전 증거',

@@ -1,33 +1,38 @@
-/** The texts of one exercise. `cast`: the names that it is about, marked already, in the order of the exercise. */
+import { plural } from './sentence.js';
+
+/**
+ * The text of one challenge. `cast` holds the names of the nodes involved, in the order that the challenge
+ * defines, already marked with `isolated`.
+ */
 export type ExerciseWords = {
   readonly goal: (cast: readonly string[]) => string;
-  /** How things stand at the beginning. */
+  /** Describes the starting situation. */
   readonly now: (cast: readonly string[]) => string;
   readonly moves: { readonly [move: string]: (cast: readonly string[]) => string };
-  /** `turn`: whom else it names, as what has decided it was their doing. */
+  /** Explains each outcome. `turn` holds the names of other nodes whose actions determined it. */
   readonly because: {
     readonly [why: string]: (cast: readonly string[], turn: readonly string[]) => string;
   };
   readonly hint: (cast: readonly string[]) => string;
 };
 
-/** Exercises for a class of one, in English. */
+/** English text for the challenges, in which the learner must reach a goal in a simulated cluster. */
 export const exercisesEn = {
-  title: 'Alone in the lab',
-  goal: 'Bring this about',
-  moves: 'What you can do',
-  done: 'What you did',
-  heard: 'What each believes was said, in order',
-  nothingDone: 'nothing yet',
-  plays: 'Watch what comes of it.',
+  title: 'Challenges',
+  goal: 'Goal',
+  moves: 'Actions',
+  done: 'Your actions',
+  heard: 'Commands executed by each node, in order',
+  nothingDone: 'none yet',
+  plays: 'Watch what happens.',
   solved: 'Solved.',
-  lost: 'The goal is out of reach now.',
-  undo: 'Take back',
-  again: 'Begin again',
+  lost: 'The goal can no longer be reached.',
+  undo: 'Undo',
+  again: 'Start over',
   next: 'Next',
   hint: 'Hint',
   save: 'Save offline copy',
-  saveTitle: 'One file, which opens on any computer, without a network',
+  saveTitle: 'A single file that opens on any computer, without a network',
   problems: {
     damaged: 'This line is incomplete or damaged. Ask for it again.',
     mismatch: 'Could not be verified. The line may have been damaged in transit: ask for it again.',
@@ -36,228 +41,228 @@ export const exercisesEn = {
     otherVersion: 'Another version of Quorate wrote this line. Check it with that version.',
   },
   omitted: (count: number) =>
-    `Too many lines: ${count} ${count === 1 ? 'is' : 'are'} not shown. Paste the text in smaller parts.`,
-  line: 'The line to send to your teacher',
-  tooLong: 'That is enough. Begin again.',
-  isGone: 'The page can’t be loaded any more: the laptop that it came from has left. Open your offline copy.',
-  handIn: 'For your teacher',
-  handInFirst: 'Write why it worked.',
-  classOf: (name: string) => `${name}’s class`,
-  otherName: 'Another name',
-  nameFirst: 'Write your name.',
-  playAs: 'Begin',
-  ownBeginning: 'You need it to hand in your answers: each name has a class of its own.',
-  ownFirst: 'Solve it in the class of your own name. That you can hand in.',
+    `Too many lines: ${count} ${plural(count, 'is', 'are')} not shown. Paste the text in smaller parts.`,
+  line: 'Send this line to your teacher',
+  tooLong: 'Too many actions. Start over.',
+  isGone: 'The server is offline, so this page can’t be reloaded. Open your offline copy instead.',
+  handIn: 'Hand in',
+  handInFirst: 'First explain why it worked.',
+  classOf: (name: string) => `${name}’s cluster`,
+  otherName: 'Change name',
+  nameFirst: 'Enter your name.',
+  playAs: 'Start',
+  ownBeginning: 'Needed to hand in answers: each name gets its own arrangement of nodes.',
+  ownFirst: 'To hand it in, solve it under your own name.',
   showTurn: 'See what happened',
   why: 'Why did it work? One sentence',
   copy: 'Copy',
-  answers: 'What your class has solved',
+  answers: 'Check answers',
   answersTitle: 'For teachers: all answers in one table',
-  paste: 'Paste what they have sent you, all of it at once:',
-  columns: ['Name', 'Exercise', 'Result', 'Why it worked'],
+  paste: 'Paste all the lines that your students sent:',
+  columns: ['Name', 'Challenge', 'Result', 'Why it worked'],
   isSolved: 'solved',
-  freePlay: 'Free play',
-  ownClass: 'A class of your own',
-  ownClassText: 'Nobody else is needed: all other tabs do what you press here.',
+  freePlay: 'Playground',
+  ownClass: 'Simulated room',
+  ownClassText: 'The other tabs are simulated, and you control them all from here.',
   tabs: 'Tabs',
-  tabsRange: (most: number) => `Give a number from 1 to ${most}.`,
-  toExercises: 'To the exercises',
-  freePlayTitle: 'The whole lab, with a class that does what you want',
-  number: (n: number, of: number) => `Exercise ${n} of ${of}`,
+  tabsRange: (most: number) => `Enter a number from 1 to ${most}.`,
+  toExercises: 'Challenges',
+  freePlayTitle: 'Experiment freely with a simulated cluster',
+  number: (n: number, of: number) => `Challenge ${n} of ${of}`,
   titles: {
-    halfTheClass: 'Half the class',
-    adaWins: 'The last one wins',
-    nobodyWins: 'Nobody wins',
-    lostWord: 'A lost word',
-    savePizza: 'A saved word',
+    halfTheClass: 'Partial delivery',
+    adaWins: 'The slowest node wins',
+    nobodyWins: 'Split vote',
+    lostWord: 'A lost entry',
+    savePizza: 'A rescued entry',
     rescueRed: 'Rescue red',
-    lastInTurn: 'The last one’s turn',
-    oldNews: 'Yesterday’s lunch',
-    threeHadIt: 'Three of five had it',
-    twoTruths: 'Two truths',
+    lastInTurn: 'Three view changes',
+    oldNews: 'A stale read',
+    threeHadIt: 'Stored but not committed',
+    twoTruths: 'One Byzantine node too many',
   } as { readonly [exercise: string]: string },
   all: {
     halfTheClass: {
-      goal: ([who]) => `Some hear ${who} say “hello”. The others never will.`,
-      now: ([who]) => `Best-effort broadcast: ${who} tells everybody, and nobody passes it on.`,
+      goal: ([who]) => `Make some nodes deliver ${who}’s “hello”, while the others never do.`,
+      now: ([who]) => `Best-effort broadcast: ${who} sends to every node directly, and no node relays.`,
       moves: {
-        cutHalf: ([who]) => `Cut ${who} off from half of them`,
-        saysHello: ([who]) => `${who} says “hello”`,
+        cutHalf: ([who]) => `Cut ${who}’s links to half the nodes`,
+        saysHello: ([who]) => `${who} broadcasts “hello”`,
         crash: ([who]) => `Crash ${who}`,
-        repair: () => 'Repair the links',
+        repair: () => 'Heal network',
       },
       because: {
-        allHave: ([who]) => `Everybody has it: ${who} was up, and could reach them all.`,
-        repeats: ([who]) => `Some lack it. But ${who} is still there, and tells them as soon as it can.`,
-        nobodyHas: ([who]) => `${who} has crashed, and had told nobody.`,
-        isGone: ([who]) => `Only ${who} could have told the others. That is all that “best effort” promises.`,
+        allHave: ([who]) => `Every node delivered it: ${who} was up and could reach them all.`,
+        repeats: ([who]) => `Some nodes are missing it, but ${who} is still up and will retransmit.`,
+        nobodyHas: ([who]) => `${who} crashed before reaching any node.`,
+        isGone: ([who]) => `Only ${who} could have sent it to the rest. Best-effort broadcast guarantees delivery only if the sender is correct.`,
       },
-      hint: ([who]) => `Whoever is cut off hears it later, as long as ${who} is there.`,
+      hint: ([who]) => `As long as ${who} is up, it retransmits to the nodes that it could not reach.`,
     },
     adaWins: {
       goal: ([who]) => `Make ${who} win the election.`,
       now: ([who, rival]) =>
-        `Raft: the leader has crashed, and ${rival} is about to ask for votes. ${who} waits longest, and sits far from the router.`,
+        `Raft: the leader has crashed, and ${rival} is about to become a candidate. ${who} has the longest election timeout and a slow link.`,
       moves: {
-        stands: ([who]) => `${who} loses patience now`,
-        slowRival: ([, rival]) => `Slow down ${rival}’s messages`,
-        goOn: () => 'Go on',
+        stands: ([who]) => `Time out ${who} now`,
+        slowRival: ([, rival]) => `Delay ${rival}’s messages`,
+        goOn: () => 'Resume',
       },
       because: {
-        tookVote: (_, [winner, voter]) => `${winner} got ${voter}’s vote first, and that made a majority.`,
+        tookVote: (_, [winner, voter]) => `${winner} got ${voter}’s vote first and reached a quorum.`,
         heardFirst: (_, [winner, voter]) =>
-          `${voter} heard ${winner} first, and has only one vote. That made a majority.`,
+          `${voter} has one vote per term and received ${winner}’s RequestVote first. That completed a quorum.`,
       },
-      hint: () => 'What counts is who is heard first, not who asks first.',
+      hint: () => 'What counts is whose RequestVote arrives first, not who sends it first.',
     },
     nobodyWins: {
-      goal: () => 'Have an election that nobody wins.',
+      goal: () => 'Cause a split vote: an election with no winner.',
       now: () =>
-        'Raft: the leader has crashed. Whoever loses patience first asks the others for their votes.',
+        'Raft: the leader has crashed. The first node to time out becomes a candidate and requests votes.',
       moves: {
-        oneStands: ([a]) => `${a} loses patience now`,
-        otherStands: ([, b]) => `${b} loses patience now`,
-        crossed: ([a, b, c, d]) => `Slow down messages from ${a} to ${c}, and from ${b} to ${d}`,
-        goOn: () => 'Go on',
+        oneStands: ([a]) => `Time out ${a} now`,
+        otherStands: ([, b]) => `Time out ${b} now`,
+        crossed: ([a, b, c, d]) => `Delay messages from ${a} to ${c} and from ${b} to ${d}`,
+        goOn: () => 'Resume',
       },
       because: {
-        tookVote: (_, [winner, voter]) => `${winner} got ${voter}’s vote first, and that made a majority.`,
-        votesSplit: () => 'Two asked at once, and each got two votes. It takes three of five.',
+        tookVote: (_, [winner, voter]) => `${winner} got ${voter}’s vote first and reached a quorum.`,
+        votesSplit: () => 'Two candidates got two votes each, but the quorum is three of five.',
       },
       hint: () =>
-        'Each has one vote, and gives it to whoever is heard first. What has left is slowed down no more.',
+        'Each node votes for the first candidate that reaches it. A delay does not affect messages already in flight.',
     },
     lostWord: {
-      goal: ([who]) => `Make ${who}’s “pizza” vanish from every log, with all five up.`,
-      now: ([who]) => `Raft: ${who} leads, and has written “pizza”. The copies are on their way.`,
+      goal: ([who]) => `Remove ${who}’s “pizza” from every log, with all five nodes up at the end.`,
+      now: ([who]) => `Raft: the leader, ${who}, has appended “pizza”. Its AppendEntries messages are in flight.`,
       moves: {
-        cutOff: ([who]) => `Cut ${who} off`,
+        cutOff: ([who]) => `Isolate ${who}`,
         crash: ([who]) => `Crash ${who}`,
-        repair: () => 'Repair the links',
+        repair: () => 'Heal network',
         openAgain: ([who]) => `Restart ${who}`,
       },
       because: {
-        decided: () => '“Pizza” is decided, and what is decided stays.',
+        decided: () => '“pizza” is committed, and a committed entry is never lost.',
         askedAgain: ([who]) =>
-          `${who}’s tab was up, and asked the new leader for “pizza” again. So it is decided, and stays.`,
+          `${who}’s client was still up and retried “pizza” with the new leader, which committed it.`,
         struck: ([who]) =>
-          `Only ${who} had it written down, and a new leader’s log counts. So it was struck out.`,
+          `The entry was uncommitted and only in ${who}’s log, so the new leader overwrote it.`,
       },
-      hint: ([who]) => `As long as ${who} is up, it asks for “pizza” again.`,
+      hint: ([who]) => `As long as ${who} is up, its client retries “pizza”.`,
     },
     savePizza: {
-      goal: ([who]) => `Save ${who}’s “pizza”: have it decided.`,
+      goal: ([who]) => `Get ${who}’s “pizza” committed.`,
       now: ([who]) =>
-        `ZAB: ${who} led, wrote “pizza”, was cut off before anybody had a copy, and crashed. The others are about to begin anew without it.`,
+        `ZAB: the leader, ${who}, logged “pizza”, was isolated before replicating it, and crashed. The others are about to start a new epoch without it.`,
       moves: {
         openAgain: ([who]) => `Restart ${who}`,
-        cutOne: ([, one]) => `Cut ${one} off`,
-        cutOther: ([, , other]) => `Cut ${other} off`,
-        repair: () => 'Repair the links',
+        cutOne: ([, one]) => `Isolate ${one}`,
+        cutOther: ([, , other]) => `Isolate ${other}`,
+        repair: () => 'Heal network',
       },
       because: {
         newEpoch: (_, [winner]) =>
-          `${winner} had a majority first. So a new epoch has begun, and “pizza” is no part of it.`,
-        knewMost: ([who]) => `${who} was back in time, and whoever knows most is elected.`,
+          `${winner} reached a quorum first and started a new epoch without “pizza”.`,
+        knewMost: ([who]) => `${who} restarted in time, and the node with the newest zxid wins the election.`,
       },
-      hint: () => 'Nothing begins anew without three of five.',
+      hint: () => 'A new epoch needs a quorum: three of five.',
     },
     rescueRed: {
-      goal: () => 'Have “red” chosen.',
+      goal: () => 'Get “red” chosen.',
       now: ([holder, , , , asker]) =>
-        `Paxos: only ${asker} and ${holder} have accepted “red”. Both are cut off, and down. Even with good links ${holder}’s answers come last.`,
+        `Paxos: only ${asker} and ${holder} have accepted “red”. Both are isolated and down. Even on a healed network, ${holder}’s replies arrive last.`,
       moves: {
         asksBlue: ([, one]) => `${one} proposes “blue”`,
         openAgain: ([holder]) => `Restart ${holder}`,
-        cutOff: ([, , other]) => `Cut ${other} off`,
-        repair: () => 'Repair the links',
+        cutOff: ([, , other]) => `Isolate ${other}`,
+        repair: () => 'Heal network',
       },
       because: {
-        tooFew: () => 'Nobody has three promises of five yet: too many are down or cut off.',
-        free: ([holder], [who]) => `${who} had three promises without ${holder}’s, and was free to choose.`,
+        tooFew: () => 'No proposer has a quorum of three promises yet: too many nodes are down or isolated.',
+        free: ([holder], [who]) => `${who} got three promises without ${holder}’s, so it was free to propose its own value.`,
         bound: ([holder], [who]) =>
-          `${who} needed ${holder}’s promise, and heard of “red” with it. Then nothing else may be proposed.`,
+          `${who} needed ${holder}’s promise, which reported “red”. It then had to propose “red” in phase 2.`,
       },
-      hint: ([holder]) => `Three promises are enough. ${holder}’s must be one of them.`,
+      hint: ([holder]) => `Phase 1 needs three promises. Make sure that ${holder}’s is one of them.`,
     },
     lastInTurn: {
-      goal: ([, , , last]) => `Have “tea” decided while ${last} leads.`,
-      now: (cast) => `PBFT: they lead by turns, ${cast.join(', ')}. One of the four may be down.`,
+      goal: ([, , , last]) => `Get “tea” committed while ${last} is the primary.`,
+      now: (cast) => `PBFT: the primary rotates in the order ${cast.join(', ')}. Four replicas tolerate one fault.`,
       moves: {
-        crashLeader: () => 'Crash the leader',
-        bringBack: () => 'Restart who has crashed',
-        sayTea: () => 'Say “tea”',
+        crashLeader: () => 'Crash the primary',
+        bringBack: () => 'Restart crashed nodes',
+        sayTea: () => 'Submit “tea”',
       },
       because: {
-        nobodyMisses: () => 'Nobody misses the leader before somebody wants something.',
-        bearsOne: () => 'One of four is down: the others go on. They could not spare a second.',
-        otherLed: ([, , , last]) => `“Tea” is decided, but ${last} did not lead.`,
-        twoAreDown: () => 'Two of four are down: nothing can be decided.',
+        nobodyMisses: () => 'A view change starts only when a pending request times out.',
+        bearsOne: () => 'One of four is down, and the other three are exactly a quorum.',
+        otherLed: ([, , , last]) => `“tea” is committed, but ${last} was not the primary.`,
+        twoAreDown: () => 'Two of four are down, so there is no quorum to commit anything.',
         byTurns: ([, , , last]) =>
-          `Nobody voted for ${last}. Each time the leader was missed, the next had its turn.`,
+          `${last} was not elected. Each view change passed the role to the next replica.`,
       },
-      hint: () => 'Restart who has crashed before you crash the next one.',
+      hint: () => 'Restart the crashed replica before you crash the next primary.',
     },
     oldNews: {
-      goal: ([who]) => `${who} reads “pizza” for lunch, though “bulgogi” is decided.`,
+      goal: ([who]) => `Make ${who} read “pizza” for lunch after “bulgogi” is chosen.`,
       now: ([who]) =>
-        `Multi-Paxos: ${who} leads. The others have promised to follow for a while, so ${who} reads without asking them.`,
+        `Multi-Paxos: the leader, ${who}, holds a lease. Until it expires, ${who} serves reads without contacting a quorum.`,
       moves: {
-        slowClock: ([who]) => `Slow ${who}’s clock down`,
-        cutOff: ([who]) => `Cut ${who} off`,
+        slowClock: ([who]) => `Slow ${who}’s clock`,
+        cutOff: ([who]) => `Isolate ${who}`,
         changes: ([, other]) => `${other} changes lunch to “bulgogi”`,
-        reads: ([who]) => `${who} reads what is for lunch`,
+        reads: ([who]) => `${who} reads lunch`,
       },
       because: {
-        noAnswer: ([who]) => `No answer: ${who} knows that the promise is over.`,
-        stillTrue: ([who]) => `${who} has read “pizza”, and “bulgogi” was not decided yet.`,
-        isTrue: ([who]) => `${who} has read “bulgogi”, which is true.`,
+        noAnswer: ([who]) => `No reply: ${who} knows that its lease has expired.`,
+        stillTrue: ([who]) => `${who} read “pizza”, but “bulgogi” was not chosen yet.`,
+        isTrue: ([who]) => `${who} read “bulgogi”, the current value.`,
         believed: ([who]) =>
-          `${who} has read “pizza”: by its slow clock the promise still held. So leases need clocks that are nearly right.`,
+          `${who} read the stale “pizza”: by its slow clock, the lease was still valid. Leases are safe only if clock skew is bounded.`,
       },
-      hint: ([who]) => `${who} knows by a clock when the promise ends.`,
+      hint: ([who]) => `${who} measures the lease with its own clock.`,
     },
     threeHadIt: {
-      goal: () => 'Three of five have “pizza” on disk. Have something else decided in its place.',
+      goal: () => 'Three of five nodes have stored “pizza”. Get a different entry committed at its index.',
       now: ([leader, last]) =>
-        `Raft: ${leader} leads again, and goes on copying “pizza”, from an old term. ${last} is down, with an entry from a newer term.`,
+        `Raft: ${leader} is the leader again and is replicating “pizza” from an old term. ${last} is down, and has an entry from a newer term.`,
       moves: {
         crash: ([leader]) => `Crash ${leader}`,
         openAgain: ([, last]) => `Restart ${last}`,
-        lastStands: ([, last]) => `${last} asks for votes`,
-        otherStands: ([, , other]) => `${other} asks for votes`,
+        lastStands: ([, last]) => `Time out ${last} now`,
+        otherStands: ([, , other]) => `Time out ${other} now`,
       },
       because: {
-        decided: () => '“Pizza” is decided, and what is decided stays.',
+        decided: () => '“pizza” is committed, and a committed entry is never lost.',
         hasVoted: (_, [voter]) =>
-          `${voter} has voted in this term already. Whoever asks again begins a new one.`,
+          `${voter} has already voted in this term. Another timeout starts a new term.`,
         newerTerm: ([, last]) =>
-          `${last}’s last entry was from a newer term, so a majority voted for ${last}. Three copies decide nothing while they are from an old term.`,
+          `${last}’s last entry had a newer term, so it won the election. An entry from an old term is not committed just because a majority stores it (Raft paper, Figure 8).`,
       },
       hint: ([leader]) =>
-        `“Pizza” is decided with the first entry of ${leader}’s new term that a majority has. It is on its way.`,
+        `“pizza” commits as soon as a quorum stores an entry from ${leader}’s new term. That entry is in flight.`,
     },
     twoTruths: {
-      goal: ([, , one, two]) => `${one} and ${two} never lie. Have them believe different things.`,
+      goal: ([, , one, two]) => `${one} and ${two} are correct replicas. Make them commit different commands.`,
       now: ([leader, other]) =>
-        `PBFT: ${leader} leads, ${other} is down. One of four may be down, or lie, and nothing goes wrong.`,
+        `PBFT: ${leader} is the primary, and ${other} is down. Four replicas (3f + 1) tolerate f = 1 crashed or Byzantine replica.`,
       moves: {
-        leaderLies: ([leader]) => `${leader} tells two stories`,
-        otherLies: ([, other]) => `${other} tells two stories`,
+        leaderLies: ([leader]) => `Make ${leader} equivocate`,
+        otherLies: ([, other]) => `Make ${other} equivocate`,
         openAgain: ([, other]) => `Restart ${other}`,
-        twoWords: ([, , one, two]) => `${one} says “tea”, ${two} says “pizza”`,
+        twoWords: ([, , one, two]) => `${one} submits “tea”, ${two} submits “pizza”`,
       },
       because: {
-        isDown: ([, other]) => `${other} is down, and can’t tell anything.`,
-        nobodyLies: () => 'Nobody lies, so all have heard the same.',
-        oneLies: () => 'One lies. For two stories it would take three of four to agree with each.',
-        twoLie: () => 'Two lie now, but nobody has said anything since.',
+        isDown: ([, other]) => `${other} is down and can’t send anything.`,
+        nobodyLies: () => 'No replica is Byzantine, so they all agree.',
+        oneLies: () => 'One replica is Byzantine. Each order needs a quorum of three, and any two quorums share a correct replica.',
+        twoLie: () => 'Two replicas are Byzantine now, but no commands have been submitted since.',
         isBehind: ([, , one, two]) =>
-          `Two lie now. But ${one} or ${two} lacks something that was said before, and believes nothing new until it has that.`,
+          `Two replicas are Byzantine now, but ${one} or ${two} is missing an earlier command and can’t execute new ones until it catches up.`,
         twoLied: ([, , one, two]) =>
-          `Two lied, and agreed with both stories. So ${one} and ${two} each saw three of four agree.`,
+          `Two Byzantine replicas voted for both orders, so ${one} and ${two} each saw a quorum of three.`,
       },
-      hint: () => 'One liar too many, and both must be up. Who is down can’t be made to lie.',
+      hint: () => 'You need f + 1 = 2 Byzantine replicas, and both must be up. A crashed replica can’t be made Byzantine.',
     },
   } as { readonly [name: string]: ExerciseWords },
 };

@@ -1,23 +1,26 @@
 import { and } from './names.en.js';
 
-/** Tabs that are gone, and browsers that have not kept a node: its tab comes back as another one. In English. */
+/**
+ * English text for tabs that are offline, and for tabs that rejoin as a new node because their browser did
+ * not store the old one.
+ */
 export const goneEn = {
   translated:
-    'Your browser translates this page, and its words stand still. Turn that off, and reload this tab.',
-  /** Under a node: its tab is closed, or its phone locked. */
-  state: 'gone',
-  nodes: (names: readonly string[]) => `${and(names)} ${names.length === 1 ? 'is' : 'are'} gone.`,
-  leader: (node: string) => `${node} is gone, and nobody leads.`,
+    'Browser translation stops this page from updating. Turn it off and reload this tab.',
+  /** Status label of a node whose tab is closed or whose phone is locked. */
+  state: 'offline',
+  nodes: (names: readonly string[]) => `${and(names)} went offline.`,
+  leader: (node: string) => `The leader, ${node}, went offline.`,
   voters: (who: readonly string[]) =>
-    `${and(who)}: gone, and somebody of that name is here without a vote. The same person? Then the browser did not keep the old node.`,
-  giveBack: 'Give the vote back',
-  startAnew: 'Start anew with all who are here (unsafe)',
-  stopFirst: 'Stop, and start again: then all can vote.',
+    `${and(who)}: offline, but a non-voter with the same name has joined. If it is the same person, their browser did not store the old node.`,
+  giveBack: 'Restore as voter',
+  startAnew: 'Recover with the tabs that are online (unsafe)',
+  stopFirst: 'Stop the run and start a new one to let every tab vote.',
   youVoted:
-    'Somebody of your name had a vote, and is gone. If that was you: this browser did not keep your node, as in a private window. The host can give you the vote back.',
+    'A voter with your name is offline. If that was you, this browser did not store your node, as in a private window. The host can make you a voter again.',
   host: (name: string) =>
-    `${name}, the host, is gone. Until ${name} is back nobody can start or stop anything.`,
+    `The host, ${name}, is offline. Runs can’t be started or stopped until ${name} returns.`,
   youHosted:
-    'The host has your name, and is gone. If that was you: this browser did not keep the host’s key, as in a private window.',
-  coHosts: (who: readonly string[]) => `${and(who)} can do what the host could.`,
+    'The host has your name and is offline. If that was you, this browser did not store the host key, as in a private window.',
+  coHosts: (who: readonly string[]) => `${and(who)} can act for the host.`,
 };

@@ -1,51 +1,45 @@
-import { num } from './sentence.js';
+import { counted, num } from './sentence.js';
 
-/** Several clusters side by side, in English. */
+/** English text for groups, which are separate clusters that run side by side in one room. */
 export const groupsEn = {
   name: (n: number) => `Group ${n}`,
-  /** Short, where there is no room for more. */
+  /** The short label for narrow layouts. */
   label: 'Groups',
-  howMany: 'How many clusters',
+  howMany: 'Number of clusters',
   one: 'One cluster',
   of: (size: number) => `Groups of ${size}`,
-  needs: (size: number) => `It takes ${size} tabs for one group.`,
-  plan: (groups: number, rest: number) => {
-    const count = groups === 1 ? '1 group' : `${num(groups)} groups`;
-    if (rest === 0) return `${count}, nobody is left over`;
-    return rest === 1 ? `${count}, 1 watches` : `${count}, ${num(rest)} watch`;
-  },
+  needs: (size: number) => `A group needs ${size} tabs.`,
+  plan: (groups: number, rest: number) => `${counted(groups, 'group')}, ${rest === 0 ? 'no tabs left over' : `${num(rest)} watching`}`,
   each: (survives: string) => `each group ${survives}`,
   watch: 'Watch',
-  byHand: 'To move somebody, choose another group in the list of tabs.',
+  byHand: 'To move a tab, choose another group in the list of tabs.',
   groupOf: (name: string) => `${name}’s group`,
   newGroup: 'new group',
-  watches: 'watches',
+  watches: 'watching',
   start: (protocol: string, groups: number) =>
-    groups === 1 ? `Start ${protocol} in 1 group` : `Start ${protocol} in ${num(groups)} groups`,
+    `Start ${protocol} in ${counted(groups, 'group')}`,
   none: 'There are too few tabs for a group of this size.',
   few: (group: string, min: number) =>
-    min === 3
-      ? `${group} has two voters, which survive no crash: give it three, or one.`
-      : `${group} has too few voters for this protocol: give it ${min}, or one.`,
+    min === 3 ? `${group} has two voters, which tolerate no crashes. Give it three, or one.` : `${group} has too few voters for this protocol. Give it ${min}, or one.`,
   many: (group: string) => `${group} has more than nine voters.`,
-  running: (groups: number) => (groups === 1 ? 'One group runs.' : `${num(groups)} groups run.`),
+  running: (groups: number) => `${counted(groups, 'group is', 'groups are')} running.`,
   stop: 'Stop',
   stopAll: 'Stop all',
   overview: 'Overview',
   yours: 'yours',
-  leads: (name: string, reign: string) => `${name} leads, ${reign}`,
+  leads: (name: string, reign: string) => `leader ${name}, ${reign}`,
   noLeader: (reign: string) => (reign === '' ? 'no leader yet' : `no leader, ${reign}`),
   committed: (committed: number, last: number) =>
     committed === last ? `${num(committed)} committed` : `${num(committed)} of ${num(last)} committed`,
   delivered: (n: number) => `${num(n)} delivered`,
-  faults: (n: number) => (n === 1 ? '1 fault' : `${num(n)} faults`),
-  gone: (n: number) => (n === 1 ? '1 is gone' : `${num(n)} are gone`),
+  faults: (n: number) => counted(n, 'fault'),
+  gone: (n: number) => `${num(n)} offline`,
   pauseAll: 'Pause all',
   resumeAll: 'Resume all',
-  watching: (n: number) => (n === 1 ? '1 tab watches' : `${num(n)} tabs watch`),
-  count: (n: number) => (n === 1 ? '1 group' : `${num(n)} groups`),
-  elsewhere: (group: string) => `This tab’s node is in ${group}: look at that one to send something.`,
-  onlyWatches: 'This tab is in no group: it only watches.',
-  outside: 'You watch',
-  outsideText: 'This tab is in no group. On the Stage you can look into each of them.',
+  watching: (n: number) => `${counted(n, 'tab')} watching`,
+  count: (n: number) => counted(n, 'group'),
+  elsewhere: (group: string) => `Your node is in ${group}. Switch to that group to submit a command.`,
+  onlyWatches: 'This tab is not in a group, so it can only watch.',
+  outside: 'You are watching',
+  outsideText: 'This tab is not in a group. You can watch any group in the cluster view.',
 };

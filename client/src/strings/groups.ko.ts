@@ -2,13 +2,13 @@ import type { groupsEn } from './groups.en.js';
 import { josa } from './josa.js';
 import { num } from './sentence.js';
 
-/** Several clusters side by side, in Korean. */
+/** Korean text for groups, which are separate clusters that run side by side in one room. */
 export const groupsKo: typeof groupsEn = {
   name: (n) => `그룹 ${n}`,
   label: '그룹',
   howMany: '클러스터 수',
   one: '클러스터 하나',
-  of: (size) => `${size}명씩`,
+  of: (size) => `${size}개씩`,
   needs: (size) => `한 그룹을 만들려면 탭이 ${size}개 필요합니다.`,
   plan: (groups, rest) =>
     rest === 0 ? `그룹 ${num(groups)}개, 남는 탭 없음` : `그룹 ${num(groups)}개, 관람 ${num(rest)}`,
@@ -21,10 +21,8 @@ export const groupsKo: typeof groupsEn = {
   start: (protocol, groups) => `그룹 ${num(groups)}개로 ${protocol} 시작`,
   none: '이 크기의 그룹을 만들기에는 탭이 모자랍니다.',
   few: (group, min) =>
-    min === 3
-      ? `${josa(group, '은/는')} 투표자가 둘이라 하나만 꺼져도 멈춥니다. 셋이나 하나로 하세요.`
-      : `${josa(group, '은/는')} 이 프로토콜에 투표자가 모자랍니다. ${min}명이나 한 명으로 하세요.`,
-  many: (group) => `${group}에 투표자가 아홉보다 많습니다.`,
+    min === 3 ? `${josa(group, '은/는')} 투표 노드가 2개라 하나만 다운되어도 멈춥니다. 3개나 1개로 하세요.` : `${josa(group, '은/는')} 이 프로토콜을 실행하기에 투표 노드가 모자랍니다. ${min}개나 1개로 하세요.`,
+  many: (group) => `${group}의 투표 노드가 9개를 넘습니다.`,
   running: (groups) => `그룹 ${num(groups)}개가 실행 중입니다.`,
   stop: '종료',
   stopAll: '모두 종료',
@@ -36,13 +34,13 @@ export const groupsKo: typeof groupsEn = {
     committed === last ? `커밋 ${num(committed)}` : `${num(last)}개 중 ${num(committed)}개 커밋`,
   delivered: (n) => `전달 ${num(n)}`,
   faults: (n) => `장애 ${num(n)}`,
-  gone: (n) => `${num(n)}개 없음`,
+  gone: (n) => `오프라인 ${num(n)}`,
   pauseAll: '모두 일시정지',
-  resumeAll: '모두 계속',
+  resumeAll: '모두 재개',
   watching: (n) => `탭 ${num(n)}개 관람`,
   count: (n) => `그룹 ${num(n)}개`,
-  elsewhere: (group) => `이 탭의 노드는 ${group}에 있습니다. 보내려면 그 그룹을 보세요.`,
-  onlyWatches: '이 탭은 어느 그룹에도 없어 보기만 합니다.',
+  elsewhere: (group) => `내 노드는 ${group}에 있습니다. 명령을 보내려면 그 그룹으로 전환하세요.`,
+  onlyWatches: '이 탭은 그룹에 속하지 않아 관람만 할 수 있습니다.',
   outside: '관람 중입니다',
-  outsideText: '이 탭은 어느 그룹에도 없습니다. 한눈에 보기에서 그룹마다 들여다볼 수 있습니다.',
+  outsideText: '이 탭은 그룹에 속하지 않습니다. 클러스터 화면에서 각 그룹을 볼 수 있습니다.',
 };

@@ -10,6 +10,8 @@ export { runStrings } from './run-strings.js';
 export { isolated, num, pieces, quoted } from './sentence.js';
 export { timeOfDay, when } from './when.js';
 
-/** The strings of the language chosen. Reading it in a view makes the view follow a change. */
+/**
+ * The UI text in the current language. A view that reads this signal re-renders when the language changes.
+ */
 export const strings = computed<Strings>(() => korean.value?.ko ?? en);
 export { checkStrings } from './check-strings.js';

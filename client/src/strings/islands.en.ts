@@ -1,11 +1,11 @@
-import { num } from './sentence.js';
+import { counted, num } from './sentence.js';
 
-/** Groups that cuts have parted, in English. */
+/** English labels for the network partitions in the cluster view. */
 export const islandsEn = {
   count: (up: number, of: number) => `${num(up)} of ${num(of)}`,
-  decides: 'can decide',
-  waits: 'can’t decide',
-  clients: (count: number) => (count === 1 ? '+ 1 client' : `+ ${num(count)} clients`),
+  decides: 'has quorum',
+  waits: 'no quorum',
+  clients: (count: number) => `+ ${counted(count, 'client')}`,
   stuck: (needed: number, largest: number) =>
-    `It takes ${num(needed)}, and the largest group has ${num(largest)}.`,
+    `The quorum is ${num(needed)}, but the largest partition has ${counted(largest, 'node')} up.`,
 };

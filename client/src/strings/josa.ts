@@ -1,33 +1,36 @@
-/** Korean readings of digits end in a consonant for these; for the last three it is ㄹ. */
+/** Digits whose Korean reading ends in a consonant. For 1, 7 and 8 that consonant is ㄹ. */
 const digitsWithFinal = new Set(['0', '3', '6', '1', '7', '8']);
 const digitsWithRieul = new Set(['1', '7', '8']);
-/** The place of ㄹ among the 28 endings of a syllable. */
+/** Index of ㄹ among the 28 possible final consonants of a Hangul syllable (0 means none). */
 const rieul = 8;
 
-/** The word's last letter, without what closes it. */
+/** Returns the last character of a word, ignoring isolates, closing brackets, closing quotes and spaces. */
 function lastOf(word: string): string {
   return [...word.replace(/[\u2068\u2069)”\s]/g, '')].at(-1) ?? '';
 }
 
-/** The ending of a Hangul syllable, 0 for none; null for any other letter. */
+/** Returns the index of a Hangul syllable's final consonant: 0 if it has none, null if it is not Hangul. */
 function endingOf(letter: string): number | null {
   const code = letter.charCodeAt(0);
   return code >= 0xac00 && code <= 0xd7a3 ? (code - 0xac00) % 28 : null;
 }
 
-/** True when the letter, read in Korean, ends in a consonant. Latin words are guessed by their last letter. */
+/**
+ * Returns true if the character ends in a consonant when read in Korean. Among Latin letters, l, m and n are
+ * assumed to do so.
+ */
 function hasFinal(last: string): boolean {
   const ending = endingOf(last);
   return ending === null ? digitsWithFinal.has(last) || /[lmn]/i.test(last) : ending !== 0;
 }
 
-/** True when it ends in ㄹ, after which 로 stands as after a vowel. */
+/** Returns true if the character ends in ㄹ, which takes the particle 로 just as a vowel does. */
 function hasRieul(last: string): boolean {
   const ending = endingOf(last);
   return ending === null ? digitsWithRieul.has(last) || /l/i.test(last) : ending === rieul;
 }
 
-/** The word with the particle that fits it: `josa('민지', '은/는')` is `민지는`. */
+/** Appends the form of a Korean particle (josa) that fits the word: `josa('민지', '은/는')` is `민지는`. */
 export function josa(word: string, pair: '은/는' | '이/가' | '을/를' | '과/와' | '으로/로'): string {
   const [withFinal = '', without = ''] = pair.split('/');
   const last = lastOf(word);

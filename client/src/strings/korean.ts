@@ -1,4 +1,4 @@
-/** All that is said in Korean, which is loaded where it is wanted. */
+/** Entry point of the Korean text bundle, which is loaded only when Korean is selected. */
 export { ko } from './ko.js';
 export { notesKo } from './notes.ko.js';
 export { runKo } from './run.ko.js';

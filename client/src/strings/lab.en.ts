@@ -1,95 +1,95 @@
-import { num } from './sentence.js';
+import { counted, num } from './sentence.js';
 
-/** The views of what was written, in English. */
+/** English labels for the switch between the views of the log. */
 export const recordEn = {
-  title: 'What was written',
-  history: 'History',
-  nodes: 'Each node',
-  said: 'What was said',
-  together: 'Together',
+  title: 'Log',
+  history: 'Replicated log',
+  nodes: 'Logs by node',
+  said: 'Deliveries',
+  together: 'Presence and locks',
 };
 
-/** Buttons for the panels at the edge, in English. What the one for the rules says depends on them. */
+/** English labels for the buttons that open the side panels. The safety button's label is in `safetyEn`. */
 export const panelsEn = {
-  halves: 'What is shown',
+  halves: 'View',
   messages: 'Messages',
   events: 'Events',
-  votes: 'Who votes',
+  votes: 'Membership',
   costs: 'Costs',
   leases: 'Leases',
 };
 
-/** Deliveries of every node, side by side, in English. */
+/** English text for the table that compares the messages delivered by each node. */
 export const deliveriesEn = {
-  title: 'Delivered, in each node’s order',
+  title: 'Delivery order by node',
   note: 'side by side',
   empty: 'Nothing delivered yet.',
   verdict: (moved: number, missing: number) => {
-    if (moved === 0 && missing === 0) return 'the same everywhere';
-    const order = moved === 0 ? '' : moved === 1 ? '1 in another order' : `${moved} in another order`;
-    const lost = missing === 0 ? '' : missing === 1 ? '1 not delivered' : `${missing} not delivered`;
+    if (moved === 0 && missing === 0) return 'same on every node';
+    const order = moved === 0 ? '' : `${moved} in a different order`;
+    const lost = missing === 0 ? '' : `${missing} not delivered`;
     return [order, lost].filter((part) => part !== '').join(' · ');
   },
-  deliveredOf: (name: string) => `delivered of ${name}`,
-  moved: 'in another order here',
+  deliveredOf: (name: string) => `delivered from ${name}`,
+  moved: 'in a different order here',
   repeated: 'delivered again after restart',
   repeatedCount: (count: number) => `↻ ${num(count)} delivered again after restart`,
   notHere: 'not delivered here',
-  missing: (name: string) => `Not delivered at ${name}`,
+  missing: (name: string) => `Not delivered by ${name}`,
   from: (name: string) => `from ${name}`,
   spread: (text: string, nodes: number, hops: number, copies: number) =>
-    `“${text}”: at ${num(nodes)} nodes, ${num(hops)} ${hops === 1 ? 'hop' : 'hops'} at most, ${num(copies)} ${copies === 1 ? 'copy' : 'copies'};`,
+    `“${text}”: ${counted(nodes, 'node')}, at most ${counted(hops, 'hop')}, ${counted(copies, 'copy', 'copies')};`,
   redundancy: (more: number) => `redundancy ${Math.round(more * 100) / 100}`,
-  /** Where some of its copies may not be known here. */
+  /** Used when this tab may have missed some of the message's copies. */
   spreadInPart: (text: string, nodes: number) =>
-    `“${text}”: at ${num(nodes)} nodes; some of its copies may not be known here`,
+    `“${text}”: ${counted(nodes, 'node')}; this tab may have missed some copies`,
 };
 
-/** A node's state under a broadcast protocol, in English. */
+/** English labels for a node's state fields under a broadcast protocol. */
 export const broadcastDetailEn = {
-  eager: 'sends on to',
-  lazy: 'tells of it',
+  eager: 'forwards to (eager)',
+  lazy: 'announces to (lazy)',
   passive: 'passive view',
   lost: 'neighbours lost',
-  missing: 'announced, not yet here',
+  missing: 'announced, not received',
   incarnation: 'incarnation',
   broadcast: 'own broadcasts',
-  stored: 'kept for others',
-  held: 'held back for their order',
+  stored: 'stored for relaying',
+  held: 'held back for ordering',
   linked: 'links',
   delivered: 'delivered',
 } as { readonly [field: string]: string };
 
-/** Missing parts of the trace, in English. */
+/** English text for gaps in the trace. */
 export const notShownEn = {
-  events: (count: number) => (count === 1 ? '1 event not shown' : `${num(count)} events not shown`),
-  hint: 'So many that nodes left some out, or from before this page was open. Each node’s state is complete all the same.',
+  events: (count: number) => `${counted(count, 'event')} not shown`,
+  hint: 'Nodes skipped these events under load, or they occurred before this page opened. Each node’s state is still complete.',
   verdict: 'This screen missed some events, so its check is incomplete.',
 };
 
-/** A line to everybody, in English. */
+/** English text for the box that broadcasts a typed message. */
 export const chatEn = {
-  title: (name: string) => `Say something to all, as ${name}`,
-  placeholder: 'Hello everybody',
-  numbered: (count: number) => `Say 1 to ${count}`,
-  numberedHint: 'All at once, to everybody. Let somebody else press it as well, and compare the orders.',
+  title: (name: string) => `Broadcast via ${name}`,
+  placeholder: 'Hello everyone',
+  numbered: (count: number) => `Send ${count} messages`,
+  numberedHint: 'Broadcasts numbered messages in a burst. Do this on two nodes at once, then compare the delivery orders.',
 };
 
-/** One step at a time, in English. */
+/** English text for single-stepping and breakpoints. */
 export const stepEn = {
-  title: 'One step at a time',
-  stopWhen: 'Stop when…',
-  ruleBreaks: 'a rule breaks',
-  stops: (what: string) => `Stops when ${what}`,
-  stopped: (what: string) => `Stopped: ${what}`,
+  title: 'Single step',
+  stopWhen: 'Pause when…',
+  ruleBreaks: 'an invariant is violated',
+  stops: (what: string) => `Pauses when ${what}`,
+  stopped: (what: string) => `Paused: ${what}`,
   reasons: {
-    question: 'All stands still for a question',
-    words: 'All stands still: say a word on each side',
+    question: 'Paused for a poll',
+    words: 'Paused: submit a command on each side',
   },
-  milestones: { stand: 'somebody asks to lead', lead: 'somebody leads', commit: 'a word is decided' },
-  oneMoreKnows: 'one more node knows what is chosen',
-  choose: 'Choose a timer or a message that waits below: it happens, and nothing else.',
+  milestones: { stand: 'an election starts', lead: 'a leader is elected', commit: 'a command commits' },
+  oneMoreKnows: 'a node learns the chosen value',
+  choose: 'Select a pending timer or message below to run only that step.',
   deliver: (kind: string) => `Deliver this ${kind} now`,
-  lose: (kind: string) => `Lose this ${kind}`,
-  fire: (timer: string) => `Let the ${timer} fire now`,
+  lose: (kind: string) => `Drop this ${kind}`,
+  fire: (timer: string) => `Fire the ${timer} now`,
 };

@@ -1,4 +1,3 @@
-import { josa } from './josa.js';
 import type {
   broadcastDetailEn,
   chatEn,
@@ -10,93 +9,94 @@ import type {
 } from './lab.en.js';
 import { num } from './sentence.js';
 
-/** The views of what was written, in Korean. */
+/** Korean labels for the switch between the views of the log. */
 export const recordKo: typeof recordEn = {
-  title: '쓰인 말',
-  history: '흐름',
-  nodes: '노드별',
-  said: '나눈 말',
-  together: '함께',
+  title: '로그',
+  history: '복제 로그',
+  nodes: '노드별 로그',
+  said: '전달된 메시지',
+  together: '접속 현황과 락',
 };
 
+/** Korean labels for the buttons that open the side panels. */
 export const panelsKo: typeof panelsEn = {
-  halves: '볼 것',
+  halves: '보기',
   messages: '메시지',
-  events: '일어난 일',
-  votes: '투표자',
+  events: '이벤트',
+  votes: '멤버십',
   costs: '비용',
   leases: '리스',
 };
 
-/** Deliveries of every node, side by side, in Korean. */
+/** Korean text for the table that compares the messages delivered by each node. */
 export const deliveriesKo: typeof deliveriesEn = {
-  title: '노드마다 전달된 순서',
+  title: '노드별 전달 순서',
   note: '나란히',
-  empty: '아직 전달된 것이 없습니다.',
+  empty: '아직 전달된 메시지가 없습니다.',
   verdict: (moved, missing) => {
     if (moved === 0 && missing === 0) return '모두 같습니다';
-    const order = moved === 0 ? '' : `순서가 다른 것 ${moved}개`;
-    const lost = missing === 0 ? '' : `전달되지 않은 것 ${missing}개`;
+    const order = moved === 0 ? '' : `순서 다름 ${moved}개`;
+    const lost = missing === 0 ? '' : `미전달 ${missing}개`;
     return [order, lost].filter((part) => part !== '').join(' · ');
   },
-  deliveredOf: (name) => `${name}에게서 전달됨`,
+  deliveredOf: (name) => `${name}의 메시지 전달 수`,
   moved: '여기서는 순서가 다름',
   repeated: '재시작 후 다시 전달됨',
-  repeatedCount: (count) => `↻ 재시작 후 다시 전달된 것 ${num(count)}개`,
+  repeatedCount: (count) => `↻ 재시작 후 다시 전달 ${num(count)}개`,
   notHere: '여기에는 전달되지 않음',
-  missing: (name) => `${name}에 전달되지 않은 것`,
-  from: (name) => `${name}에게서`,
+  missing: (name) => `${name}에 전달되지 않은 메시지`,
+  from: (name) => `${name} 발신`,
   spread: (text, nodes, hops, copies) =>
     `“${text}”: 노드 ${num(nodes)}개, 최대 ${num(hops)}홉, 사본 ${num(copies)}개;`,
   redundancy: (more) => `중복도 ${Math.round(more * 100) / 100}`,
   spreadInPart: (text, nodes) => `“${text}”: 노드 ${num(nodes)}개; 이 탭이 모르는 사본이 있을 수 있습니다`,
 };
 
-/** A node's state under a broadcast protocol, in Korean. */
+/** Korean labels for a node's state fields under a broadcast protocol. */
 export const broadcastDetailKo: typeof broadcastDetailEn = {
-  eager: '바로 전함',
-  lazy: '소식만 알림',
-  passive: '예비 노드',
-  lost: '잃은 이웃',
-  missing: '소식만 들은 메시지',
-  incarnation: '재시작 번호',
+  eager: '메시지 중계(eager)',
+  lazy: 'ID만 알림(lazy)',
+  passive: '예비 이웃(passive view)',
+  lost: '끊긴 이웃',
+  missing: 'ID만 받은 메시지',
+  incarnation: '인카네이션',
   broadcast: '보낸 브로드캐스트',
-  stored: '남을 위해 보관',
-  held: '순서를 기다리는 메시지',
+  stored: '중계용으로 보관',
+  held: '순서 대기 중',
   linked: '링크',
   delivered: '전달됨',
 };
 
-/** Missing parts of the trace, in Korean. */
+/** Korean text for gaps in the trace. */
 export const notShownKo: typeof notShownEn = {
   events: (count) => `표시되지 않은 이벤트 ${num(count)}개`,
-  hint: '너무 많아 노드가 일부를 생략했거나, 이 페이지를 열기 전의 것입니다. 그래도 각 노드의 상태는 온전합니다.',
+  hint: '이벤트가 너무 많아 노드가 생략했거나, 이 페이지를 열기 전에 일어난 이벤트입니다. 각 노드의 상태는 빠짐없이 표시됩니다.',
   verdict: '이 화면이 놓친 이벤트가 있어서 검사가 완전하지 않습니다.',
 };
 
-/** A line to everybody, in Korean. */
+/** Korean text for the box that broadcasts a typed message. */
 export const chatKo: typeof chatEn = {
-  title: (name) => `${josa(name, '으로/로')} 모두에게 말하기`,
+  title: (name) => `${name} 노드에서 브로드캐스트`,
   placeholder: '안녕하세요',
-  numbered: (count) => `1부터 ${count}까지 말하기`,
-  numberedHint: '한꺼번에 모두에게 보냅니다. 다른 사람도 함께 눌러 순서를 비교해 보세요.',
+  numbered: (count) => `메시지 ${count}개 보내기`,
+  numberedHint: '번호를 붙인 메시지를 연달아 브로드캐스트합니다. 두 노드에서 동시에 눌러 전달 순서를 비교해 보세요.',
 };
 
-/** One step at a time, in Korean. */
+/** Korean text for single-stepping and breakpoints. */
 export const stepKo: typeof stepEn = {
-  title: '한 단계씩',
-  stopWhen: '멈출 때 고르기…',
-  ruleBreaks: '규칙이 깨질 때',
-  stops: (what) => `멈출 때: ${what}`,
-  stopped: (what) => `멈춤: ${what}`,
+  title: '한 단계씩 실행',
+  stopWhen: '자동 정지 조건…',
+  ruleBreaks: '불변식이 위반될 때',
+  stops: (what) => `자동 정지: ${what}`,
+  stopped: (what) => `일시정지: ${what}`,
   reasons: {
-    question: '질문을 위해 모두 멈췄습니다',
-    words: '모두 멈췄습니다: 양쪽에서 한마디씩 하세요',
+    question: '설문을 위해 일시정지했습니다',
+    words: '일시정지: 양쪽 파티션에서 명령을 보내세요',
   },
-  milestones: { stand: '누군가 리더로 나설 때', lead: '누군가 리더가 될 때', commit: '말 하나가 확정될 때' },
-  oneMoreKnows: '한 노드가 더 결정을 알 때',
-  choose: '아래에서 기다리는 타이머나 메시지를 고르세요. 그것 하나만 일어납니다.',
+  milestones: { stand: '선거가 시작될 때', lead: '리더가 선출될 때', commit: '명령이 커밋될 때' },
+  oneMoreKnows: '노드가 선택된 값을 학습할 때',
+  choose: '아래에서 대기 중인 타이머나 메시지를 고르면 그 단계만 실행합니다.',
   deliver: (kind) => `이 ${kind} 지금 전달하기`,
-  lose: (kind) => `이 ${kind} 잃어버리기`,
-  fire: (timer) => `${timer} 지금 울리기`,
+  lose: (kind) => `이 ${kind} 유실시키기`,
+  fire: (timer) => `${timer} 지금 실행하기`,
 };

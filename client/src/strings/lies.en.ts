@@ -1,76 +1,80 @@
-/** How a node lies, in English. */
+import { counted } from './sentence.js';
+
+/** English text for Byzantine behaviours and the controls that enable and reveal them. */
 export const liesEn = {
-  own: 'Lie…',
-  /** On the host's screen; who it is only their own phones say. */
-  draw: { liar: 'A secret liar', silent: 'One is silent in secret', conspiracy: 'Liars who conspire' },
+  own: 'Become Byzantine…',
+  /**
+   * Scenario buttons on the host's screen. Only the selected nodes' own tabs show that they are Byzantine.
+   */
+  draw: { liar: 'Secret Byzantine node', silent: 'Secret silent node', conspiracy: 'Colluding Byzantine nodes' },
   scenarioActive: {
-    silent: 'One node is secretly silent. Submit a command and watch the messages to find it.',
-    conspiracy: 'Some nodes are secretly colluding. Submit a command to see the effect.',
+    silent: 'One Byzantine node is secretly silent. Submit a command and watch the messages to find it.',
+    conspiracy: 'Some Byzantine nodes are secretly colluding. Submit a command to see the effect.',
   },
-  holdToRead: 'Hold to read your secret',
-  youAreHonest: 'You are honest. Whom do you suspect?',
-  youLie: (how: string) => `You lie: ${how}.`,
-  alone: 'Make it lie…',
-  others: 'Make it lie… (not while this screen is projected)',
+  holdToRead: 'Hold to see if you are Byzantine',
+  youAreHonest: 'Your node is correct. Who isn’t?',
+  youLie: (how: string) => `You are Byzantine: ${how}.`,
+  alone: 'Make Byzantine…',
+  others: 'Make Byzantine… (hide this screen first)',
   strategies: {
-    silent: { name: 'Silent', text: 'Sends nothing to anybody.' },
-    delaying: { name: 'Late', text: 'Sends everything up to two seconds late.' },
-    equivocating: {
-      name: 'Two stories',
-      text: 'Tells half of the others another order of the same requests.',
-    },
-    'corrupt-digest': { name: 'Wrong digest', text: 'Speaks of requests and places that don’t exist.' },
-    'vote-for-all': { name: 'Votes for all', text: 'Votes for whatever anybody proposes.' },
-    'forge-votes': { name: 'Forges votes', text: 'Says the same in the name of everybody else.' },
-    replay: { name: 'Repeats', text: 'Says again what it has said before.' },
-    'lie-in-view-change': { name: 'Conceals', text: 'Lies about what it knows when another is to lead.' },
-    'lie-in-checkpoint': { name: 'Wrong state', text: 'Vouches for a state that nobody is in.' },
-    'lie-to-clients': { name: 'Wrong answers', text: 'Gives clients results that never were.' },
-    targeted: { name: 'Picks victims', text: 'Tells half of the others nothing, or nonsense.' },
+    silent: { name: 'Stay silent', text: 'Sends no messages.' },
+    delaying: { name: 'Delay', text: 'Delays every message by up to two seconds.' },
+    equivocating: { name: 'Equivocate', text: 'Sends half of the nodes the same requests in a different order.' },
+    'corrupt-digest': { name: 'Corrupt digests', text: 'Refers to requests and positions that don’t exist.' },
+    'vote-for-all': { name: 'Vote for all', text: 'Votes for every proposal.' },
+    'forge-votes': { name: 'Forge votes', text: 'Also sends its messages in every other node’s name.' },
+    replay: { name: 'Replay', text: 'Resends its earlier messages.' },
+    'lie-in-view-change': { name: 'Hide state', text: 'Misreports its state when the leader changes.' },
+    'lie-in-checkpoint': { name: 'False checkpoints', text: 'Reports a state that no node has.' },
+    'lie-to-clients': { name: 'False replies', text: 'Returns false results to clients.' },
+    targeted: { name: 'Target nodes', text: 'Sends half of the nodes nothing, or corrupt messages.' },
     colluding: {
-      name: 'Conspires',
-      text: 'Colludes with the others that tick this. They wait until they are more than the protocol tolerates, and attack when one of them leads.',
+      name: 'Collude',
+      text: 'Coordinates with the other nodes that select this. They attack once they number more than the protocol tolerates and one of them is the leader.',
     },
-    random: { name: 'Mixed', text: 'Lies in another way with each message.' },
+    random: { name: 'Random', text: 'Picks a different behaviour for each message.' },
   },
-  /** Other words for those where nodes broadcast, and nobody orders requests or votes. */
+  /**
+   * Descriptions that replace those in `strategies` under broadcast protocols, which have no ordering or
+   * votes.
+   */
   broadcasts: {
-    equivocating: 'Tells half of the others another content of the same broadcast.',
-    'corrupt-digest': 'Garbles broadcasts, or gives them other numbers.',
-    'vote-for-all': 'Says that it has whatever anybody sends.',
-    'forge-votes': 'Broadcasts the same in the name of everybody else.',
-    'lie-in-checkpoint': 'Says that it has more than it has.',
+    equivocating: 'Sends half of the nodes different content for the same broadcast.',
+    'corrupt-digest': 'Corrupts broadcasts or changes their sequence numbers.',
+    'vote-for-all': 'Claims to have every message.',
+    'forge-votes': 'Also broadcasts in every other node’s name.',
+    'lie-in-checkpoint': 'Claims to have more messages than it does.',
   } as { readonly [strategy: string]: string },
-  /** And where they choose one value. */
+  /** Descriptions that replace those in `strategies` under single-decree Paxos. */
   decisions: {
-    equivocating: 'Proposes another value to half of the others, or tells them that it accepted another.',
-    'corrupt-digest': 'Garbles values, and keeps quiet about what it has accepted.',
-    'vote-for-all': 'Promises and accepts whatever anybody asks.',
-    'lie-in-view-change': 'Promises without telling what it has accepted.',
-    'lie-to-clients': 'Tells others that another value is chosen.',
+    equivocating: 'Proposes, or claims to accept, a different value for half of the nodes.',
+    'corrupt-digest': 'Corrupts values and hides what it has accepted.',
+    'vote-for-all': 'Promises and accepts every ballot.',
+    'lie-in-view-change': 'Leaves its accepted value out of its promises.',
+    'lie-to-clients': 'Reports that a different value was chosen.',
   } as { readonly [strategy: string]: string },
-  state: (how: string) => `lies: ${how}`,
+  state: (how: string) => `Byzantine: ${how}`,
   byzantine: 'Byzantine',
-  was: (how: string) => `lied: ${how}`,
-  liedBefore: 'lied before',
-  choose: 'Choose one way or several: they add up. Nobody else knows until it is revealed.',
-  more: (count: number) => `${count} more ways`,
-  honest: 'It tells the truth.',
-  honestHere: 'It tells the truth, as far as this tab knows.',
-  now: (how: string) => `It lies now: ${how}.`,
-  secret: 'That is a secret.',
-  revealed: 'Everybody sees it.',
+  was: (how: string) => `was Byzantine: ${how}`,
+  liedBefore: 'was Byzantine',
+  choose: 'Select one or more behaviours. They stay secret until revealed.',
+  more: (count: number) => counted(count, 'more behaviour'),
+  honest: 'This node follows the protocol.',
+  honestHere: 'As far as this tab knows, this node follows the protocol.',
+  now: (how: string) => `This node is Byzantine (${how}).`,
+  secret: 'This is still secret.',
+  revealed: 'This is visible to everyone.',
   ended: (how: string) =>
-    `It lied (${how}), and then told the truth. Everybody sees that until the run ends.`,
-  /** Said of a node that others hold something against, and of whose lies this tab knows nothing. */
-  proved: 'Its own signatures prove a lie. Whether it still lies, and how, its tab knows: Reveal asks it.',
+    `This node was Byzantine (${how}) and now follows the protocol. It stays marked until the run ends.`,
+  /** Shown when there is evidence against a node, but this tab does not know the node's behaviour. */
+  proved: 'This node’s signatures prove that it equivocated. Press Reveal to ask its tab what it is doing now.',
   contradicted:
-    'Two nodes say that it told them different things. Whether it lies, and how, its tab knows: Reveal asks it.',
-  stop: 'Tell the truth',
+    'Two nodes claim that this node sent them conflicting messages. Press Reveal to ask its tab whether it is Byzantine.',
+  stop: 'Follow protocol',
   reveal: 'Reveal',
-  hostsWish: 'The host or a co-host has made this node lie. Only they can end it.',
-  notAllowed: 'The host lets nobody make their own node lie now.',
-  isRevealed: 'Everybody knows already.',
-  nothingToReveal: 'As far as this tab knows, it tells the truth.',
-  tabClosed: 'Its tab is closed: open it again first.',
+  hostsWish: 'The host or a co-host made this node Byzantine. Only they can undo that.',
+  notAllowed: 'The host does not allow students to make their nodes Byzantine.',
+  isRevealed: 'Already revealed.',
+  nothingToReveal: 'As far as this tab knows, this node follows the protocol.',
+  tabClosed: 'This node’s tab is closed. Reopen it first.',
 };

@@ -2,138 +2,125 @@ import { and } from './names.en.js';
 import { paxosNotesEn } from './paxos.en.js';
 import { pbftNotesEn } from './pbft-notes.en.js';
 import { entries } from './run.en.js';
-import {
-  list,
-  type NoteSentence,
-  type Notes,
-  namesIn,
-  num,
-  reason,
-  refusal,
-  sayers,
-  text,
-  whom,
-} from './sentence.js';
+import { counted, list, namesIn, type Notes, type NoteSentence, num, reason, refusal, sayers, text, whom } from './sentence.js';
 import { zabNotesEn } from './zab.en.js';
 
 const broadcasts = (first: number, last: number): string =>
   first === last ? `broadcast ${num(last)}` : `broadcasts ${num(first)} to ${num(last)}`;
 
-/** Why a vote is refused to `to`. */
+/** Reasons for rejecting the vote request of the candidate `to`. */
 const because: { readonly [reason: string]: (to: string) => string } = {
-  'older-term': (to) => `${to} is in an older term`,
-  'already-voted': () => 'the vote of this term is given already',
-  'leader-heard': () => 'a leader was heard just now',
-  'log-older': (to) => `the log of ${to} ends in an older term`,
-  'log-shorter': (to) => `the log of ${to} is shorter`,
+  'older-term': (to) => `${to}’s term is stale`,
+  'already-voted': () => 'already voted in this term',
+  'leader-heard': () => 'the current leader is still active',
+  'log-older': (to) => `${to}’s log ends in an older term`,
+  'log-shorter': (to) => `${to}’s log is shorter`,
 };
 
 const steppedDown: { readonly [reason: string]: string } = {
   'higher-term': 'it saw a higher term',
-  'no-quorum': 'a majority has been silent',
-  'clock-jumped': 'its clock jumped, so another may lead by now',
+  'no-quorum': 'it lost contact with a quorum (CheckQuorum)',
+  'clock-jumped': 'its clock jumped, so there may be a new leader',
   removed: 'it is no longer a voter',
 };
 
 const roles: { readonly [role: string]: string } = {
-  leader: 'leading',
-  candidate: 'asking for votes',
-  'pre-candidate': 'asking for pre-votes',
+  leader: 'leader',
+  candidate: 'candidate',
+  'pre-candidate': 'pre-candidate',
 };
 
-/** Why a neighbour is none any more. */
+/** Reasons for removing a gossip neighbour. */
 const neighbourDown: { readonly [why: string]: string } = {
-  failed: 'there is no word from it',
-  disconnected: 'the other one said so',
-  dropped: 'another one needed the room',
+  failed: 'the neighbour stopped responding',
+  disconnected: 'the neighbour disconnected',
+  dropped: 'another neighbour took its place',
 };
 
-/** Sentences for the notes of the protocols; a code that is missing here is shown as it is. */
+/** English sentence for each protocol note code. A code that is missing here is displayed as it is. */
 export const notesEn = {
   committed: (me, d, name) =>
-    `${me} committed ${list(d, 'first', 'last', entries)}: ${and(namesIn(d, 'holders', name))} have it on disk.`,
+    `${me} committed ${list(d, 'first', 'last', entries)}, stored by a quorum: ${and(namesIn(d, 'holders', name))}.`,
   'vote-granted': (me, d, name) =>
     `${and(sayers(me, d, name))} voted for ${whom(d, 'to', name)} in term ${text(d, 'term')}.`,
   'vote-refused': (me, d, name) =>
     `${and(sayers(me, d, name))} did not vote for ${whom(d, 'to', name)}: ${refusal(because, d, name)}.`,
   'pre-vote-granted': (me, d, name) =>
-    `${and(sayers(me, d, name))} would vote for ${whom(d, 'to', name)} in term ${text(d, 'term')}.`,
+    `${and(sayers(me, d, name))} granted ${whom(d, 'to', name)} a pre-vote for term ${text(d, 'term')}.`,
   'pre-vote-refused': (me, d, name) =>
-    `${and(sayers(me, d, name))} would not vote for ${whom(d, 'to', name)}: ${refusal(because, d, name)}.`,
+    `${and(sayers(me, d, name))} denied ${whom(d, 'to', name)} a pre-vote: ${refusal(because, d, name)}.`,
   'read-by-lease': (me, d, name) => {
     const client = whom(d, 'client', name);
-    return `${me} holds a lease: it answered ${client === me ? 'its own user' : client} as of entry ${text(d, 'index')} and asked nobody.`;
+    return `${me} used its lease to serve a read for ${client === me ? 'its own client' : client} at entry ${text(d, 'index')}, without a quorum.`;
   },
   'pre-vote-not-won': (me, d) =>
-    `${me} found no majority for an election, ${text(d, 'yes')} for and ${text(d, 'no')} against, so it stays in term ${text(d, 'term')}.`,
+    `${me} lost the pre-vote (${text(d, 'yes')} for, ${text(d, 'no')} against) and stays in term ${text(d, 'term')}.`,
   'election-not-won': (me, d) =>
-    `${me} did not win term ${text(d, 'term')}: ${text(d, 'yes')} for, ${text(d, 'no')} against.`,
+    `${me} did not win the election for term ${text(d, 'term')}: ${text(d, 'yes')} for, ${text(d, 'no')} against.`,
   'stepped-down': (me, d) =>
-    `${me} stopped ${roles[text(d, 'was')] ?? text(d, 'was')}: ${reason(steppedDown, d)}.`,
-  'term-raised': (me, d, name) => `${me} moved to term ${text(d, 'term')}, told by ${whom(d, 'from', name)}.`,
+    `${me} stepped down as ${roles[text(d, 'was')] ?? text(d, 'was')}: ${reason(steppedDown, d)}.`,
+  'term-raised': (me, d, name) => `${me} moved to term ${text(d, 'term')} after a message from ${whom(d, 'from', name)}.`,
   'second-leader': (me, d, name) =>
-    `${whom(d, 'from', name)} claims to lead term ${text(d, 'term')}, which ${me} leads.`,
+    `${whom(d, 'from', name)} claims to be the leader of term ${text(d, 'term')}, but ${me} is.`,
   'log-truncated': (me, d) =>
-    `${me} cut ${list(d, 'from', 'to', entries)} from its log: the leader has others there.`,
+    `${me} removed ${list(d, 'from', 'to', entries)} from its log, because of a conflict with the leader’s log.`,
   'append-rejected': (me, d, name) =>
-    `${whom(d, 'from', name)} lacks entry ${text(d, 'prevLogIndex')}, so ${me} goes back to ${text(d, 'nextIndex')}.`,
+    `${whom(d, 'from', name)} rejected AppendEntries (no match at entry ${text(d, 'prevLogIndex')}), so ${me} retries from entry ${text(d, 'nextIndex')}.`,
   'snapshot-sent': (me, d, name) =>
-    `${whom(d, 'to', name)} needs entry ${text(d, 'nextIndex')}, which the log of ${me} no longer has: it gets the snapshot.`,
+    `${whom(d, 'to', name)} needs entry ${text(d, 'nextIndex')}, which ${me} has compacted, so it gets a snapshot (InstallSnapshot).`,
   'learners-added': (me, d, name) =>
-    `${me} lets ${and(namesIn(d, 'learners', name))} catch up first, without a vote.`,
+    `${me} added ${and(namesIn(d, 'learners', name))} without a vote, to catch up first.`,
   'learner-caught-up': (me, d, name) =>
-    `${whom(d, 'node', name)} has caught up with the log of ${me} and may vote next.`,
+    `${whom(d, 'node', name)} caught up with ${me}’s log and can become a voter.`,
   'learner-too-slow': (me, d, name) =>
-    `${me} waits no longer for ${and(namesIn(d, 'nodes', name))} to catch up: the voters stay as they are.`,
+    `${me} stopped waiting for ${and(namesIn(d, 'nodes', name))} to catch up. The voters are unchanged.`,
   'joint-entered': (me, d, name) =>
-    `${me} begins to change the voters: for now it takes a majority of ${and(namesIn(d, 'voters', name))} and one of ${and(namesIn(d, 'incoming', name))}.`,
+    `${me} entered joint consensus: decisions need a majority of the old voters (${and(namesIn(d, 'voters', name))}) and of the new (${and(namesIn(d, 'incoming', name))}).`,
   'configuration-entered': (me, d, name) =>
-    `${me} ends the change: from now on ${and(namesIn(d, 'voters', name))} vote.`,
+    `${me} moved to the new configuration. Voters: ${and(namesIn(d, 'voters', name))}.`,
   'configuration-rolled-back': (me, d, name) =>
-    `${me} cut a change of voters from its log: ${and(namesIn(d, 'voters', name))} vote as before.`,
+    `${me} rolled back a membership change. Voters: ${and(namesIn(d, 'voters', name))}.`,
   'transfer-began': (me, d, name) =>
-    `${me} hands over to ${whom(d, 'to', name)} and takes no more commands meanwhile.`,
+    `${me} is transferring leadership to ${whom(d, 'to', name)} and accepts no commands meanwhile.`,
   'transfer-given-up': (me, d, name) =>
-    `${whom(d, 'to', name)} did not take over in time: ${me} goes on leading.`,
+    `The transfer to ${whom(d, 'to', name)} timed out, so ${me} remains the leader.`,
   'no-term-left': (me) =>
-    `${me} can’t stand for election: a node that lied has raised the term to the last number there is. Start anew.`,
+    `${me} can’t become a candidate: a Byzantine node raised the term to its maximum. Start a new run.`,
   'timeout-now': (me, d, name) =>
-    `${whom(d, 'from', name)} asked ${me} to lead: it starts an election at once.`,
-  'snapshot-stale': (me, d, name) => `${me} knew all of the snapshot from ${whom(d, 'from', name)}.`,
+    `${me} received TimeoutNow from ${whom(d, 'from', name)} and starts an election immediately.`,
+  'snapshot-stale': (me, d, name) => `${me} already had everything in the snapshot from ${whom(d, 'from', name)}.`,
   'broadcast-given-up': (me, d, name) =>
-    `${me} gave up broadcast ${text(d, 'sequence')} for ${whom(d, 'to', name)}, who has not acknowledged it: too many wait.`,
+    `${me} stopped resending broadcast ${text(d, 'sequence')} to ${whom(d, 'to', name)}: too many are unacknowledged.`,
   'relays-for-suspected': (me, d, name) =>
-    `${whom(d, 'origin', name)} may have crashed: its broadcasts are passed on by ${and(sayers(me, d, name))}.`,
+    `${whom(d, 'origin', name)} may have crashed, so its broadcasts are relayed by ${and(sayers(me, d, name))}.`,
   'broadcast-missed': (me, d, name) =>
-    `${me} will never have ${list(d, 'first', 'last', broadcasts)} of ${whom(d, 'origin', name)}: others have dropped them from their full stores.`,
+    `${me} will never deliver ${whom(d, 'origin', name)}’s ${list(d, 'first', 'last', broadcasts)}: the other nodes ran out of buffer space.`,
   'node-suspected': (me, d, name) =>
-    d['hearsay'] === true
-      ? `${whom(d, 'node', name)} is suspected by ${and(sayers(me, d, name))}: others hear nothing of it.`
-      : `${whom(d, 'node', name)} is suspected by ${and(sayers(me, d, name))}: it has been silent too long, and nobody reaches it.`,
+    d['hearsay'] === true ? `${whom(d, 'node', name)} is suspected by ${and(sayers(me, d, name))}, based on another node’s failure detector.` : `${whom(d, 'node', name)} is suspected by ${and(sayers(me, d, name))}: the failure detector got no response.`,
   'node-trusted': (me, d, name) =>
-    `${whom(d, 'node', name)} is trusted again by ${and(sayers(me, d, name))}.`,
+    `${whom(d, 'node', name)} is no longer suspected by ${and(sayers(me, d, name))}.`,
   'node-confirmed': (me, d, name) =>
-    `${whom(d, 'node', name)} is taken for gone by ${and(sayers(me, d, name))}: the suspicion was not refuted in time.`,
+    `${and(sayers(me, d, name))} declared ${whom(d, 'node', name)} failed: the suspicion was not refuted in time.`,
   'accusation-refuted': (me, d) =>
-    `${me} was suspected and lives: it says so in incarnation ${text(d, 'incarnation')}.`,
+    `${me} refuted a suspicion by announcing incarnation ${text(d, 'incarnation')}.`,
   'neighbour-down': (me, d, name) =>
-    `${me} and ${whom(d, 'node', name)} are neighbours no longer: ${neighbourDown[text(d, 'why')] ?? text(d, 'why')}.`,
+    `${me} removed ${whom(d, 'node', name)} as a neighbour: ${neighbourDown[text(d, 'why')] ?? text(d, 'why')}.`,
   'candidate-failed': (me, d, name) =>
-    `${me} could not make ${whom(d, 'node', name)} a neighbour: there was no answer.`,
+    `${me} could not add ${whom(d, 'node', name)} as a neighbour: there was no response.`,
   graft: (me, d, name) =>
-    `${me} heard of broadcast ${text(d, 'sequence')} of ${whom(d, 'origin', name)} and did not get it, so it asks ${whom(d, 'to', name)} for it.`,
+    `${me} received only the ID of ${whom(d, 'origin', name)}’s broadcast ${text(d, 'sequence')}, so it requests the message from ${whom(d, 'to', name)} (GRAFT).`,
   'message-given-up': (me, d, name) =>
-    `${me} has nobody left to ask for broadcast ${text(d, 'sequence')} of ${whom(d, 'origin', name)}, until it compares with a neighbour.`,
+    `${me} has no neighbour left to ask for ${whom(d, 'origin', name)}’s broadcast ${text(d, 'sequence')}, and waits for anti-entropy.`,
   'tree-optimized': (me, d, name) =>
-    `${me} takes broadcasts from ${whom(d, 'to', name)} instead of ${whom(d, 'from', name)}: that is ${text(d, 'fewer')} hops shorter.`,
+    `${me} now receives broadcasts from ${whom(d, 'to', name)} instead of ${whom(d, 'from', name)}, which saves ${counted(Number(d['fewer']), 'hop')}.`,
   'gap-given-up': (me, d, name) =>
-    `${me} waits no longer for ${list(d, 'from', 'to', broadcasts)} of ${whom(d, 'origin', name)}.`,
+    `${me} stopped waiting for ${whom(d, 'origin', name)}’s ${list(d, 'from', 'to', broadcasts)}.`,
   'origin-refused': (me, d, name) =>
-    `${me} does not take broadcasts of ${whom(d, 'origin', name)}: it knows too many origins.`,
+    `${me} rejects broadcasts from ${whom(d, 'origin', name)}: it already tracks too many senders.`,
   ...paxosNotesEn,
   ...pbftNotesEn,
   ...zabNotesEn,
 } as const satisfies Notes;
 
-/** One sentence for each code, in every language. */
+/** The type of a language's note table, which must have a sentence for every note code. */
 export type NoteTable = { readonly [Code in keyof typeof notesEn]: NoteSentence };

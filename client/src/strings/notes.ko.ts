@@ -8,10 +8,10 @@ import { list, namesIn, num, reason, refusal, sayers, text, whom } from './sente
 import { zabNotesKo } from './zab.ko.js';
 
 const because: { readonly [reason: string]: (to: string) => string } = {
-  'older-term': (to) => `${josa(to, '이/가')} 더 오래된 임기에 있습니다`,
-  'already-voted': () => '이번 임기의 표를 이미 주었습니다',
-  'leader-heard': () => '방금 리더의 소식을 들었습니다',
-  'log-older': (to) => `${to}의 로그가 더 오래된 임기로 끝납니다`,
+  'older-term': (to) => `${to}의 임기가 더 낮습니다`,
+  'already-voted': () => '이번 임기에 이미 투표했습니다',
+  'leader-heard': () => '현재 리더가 아직 동작 중입니다',
+  'log-older': (to) => `${to}의 마지막 엔트리 임기가 더 낮습니다`,
   'log-shorter': (to) => `${to}의 로그가 더 짧습니다`,
 };
 
@@ -19,108 +19,106 @@ const broadcasts = (first: number, last: number): string =>
   first === last ? `${num(last)}번` : `${num(first)}–${num(last)}번`;
 
 const neighbourDown: { readonly [why: string]: string } = {
-  failed: '연결되지 않습니다',
-  disconnected: '상대가 알려 왔습니다',
-  dropped: '다른 이웃에게 자리를 내주었습니다',
+  failed: '응답이 없습니다',
+  disconnected: '상대가 연결을 끊었습니다',
+  dropped: '다른 이웃으로 교체했습니다',
 };
 
 const steppedDown: { readonly [reason: string]: string } = {
-  'higher-term': '더 높은 임기를 보았습니다',
-  'no-quorum': '과반수가 응답이 없습니다',
-  'clock-jumped': '시계가 건너뛰어 그사이 다른 리더가 있을 수 있습니다',
-  removed: '이제 투표자가 아닙니다',
+  'higher-term': '더 높은 임기를 확인했습니다',
+  'no-quorum': '정족수의 응답이 없습니다(CheckQuorum)',
+  'clock-jumped': '시계가 건너뛰어 그사이 새 리더가 나왔을 수 있습니다',
+  removed: '더 이상 투표 노드가 아닙니다',
 };
 
 const roles: { readonly [role: string]: string } = {
   leader: '리더',
   candidate: '후보',
-  'pre-candidate': '사전 투표',
+  'pre-candidate': '예비 후보',
 };
 
-/** The same sentences in Korean. */
+/** Korean sentence for each protocol note code. */
 export const notesKo: NoteTable = {
   committed: (me, d, name) =>
-    `${josa(me, '이/가')} ${list(d, 'first', 'last', entries)}을 커밋했습니다: ${and(namesIn(d, 'holders', name))}의 디스크에 있습니다.`,
+    `${josa(me, '이/가')} ${josa(list(d, 'first', 'last', entries), '을/를')} 커밋했습니다: 정족수(${and(namesIn(d, 'holders', name))})가 저장했습니다.`,
   'vote-granted': (me, d, name) =>
     `${josa(and(sayers(me, d, name)), '이/가')} 임기 ${text(d, 'term')}에서 ${whom(d, 'to', name)}에게 투표했습니다.`,
   'vote-refused': (me, d, name) =>
     `${josa(and(sayers(me, d, name)), '은/는')} ${whom(d, 'to', name)}에게 투표하지 않았습니다: ${refusal(because, d, name)}.`,
   'pre-vote-granted': (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '은/는')} 임기 ${text(d, 'term')}에서 ${whom(d, 'to', name)}에게 투표할 것입니다.`,
+    `${josa(and(sayers(me, d, name)), '이/가')} 임기 ${text(d, 'term')}의 사전 투표에서 ${whom(d, 'to', name)}에게 찬성했습니다.`,
   'pre-vote-refused': (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '은/는')} ${whom(d, 'to', name)}에게 투표하지 않을 것입니다: ${refusal(because, d, name)}.`,
+    `${josa(and(sayers(me, d, name)), '이/가')} ${whom(d, 'to', name)}의 사전 투표를 거절했습니다: ${refusal(because, d, name)}.`,
   'read-by-lease': (me, d, name) => {
     const client = whom(d, 'client', name);
-    return `${josa(me, '이/가')} 리스를 믿고 아무에게도 묻지 않은 채 ${client === me ? '자기 사용자' : client}에게 ${text(d, 'index')}번 항목까지로 답했습니다.`;
+    return `${josa(me, '이/가')} 정족수 확인 없이 리스로 ${client === me ? '자기 클라이언트' : client}의 읽기에 응답했습니다(${text(d, 'index')}번 엔트리 기준).`;
   },
   'pre-vote-not-won': (me, d) =>
-    `${josa(me, '은/는')} 찬성 ${text(d, 'yes')}, 반대 ${text(d, 'no')}로 과반수를 얻지 못해 임기 ${text(d, 'term')}에 머뭅니다.`,
+    `${josa(me, '은/는')} 사전 투표에서 정족수를 얻지 못해(찬성 ${text(d, 'yes')}, 반대 ${text(d, 'no')}) 임기 ${text(d, 'term')}에 머뭅니다.`,
   'election-not-won': (me, d) =>
-    `${josa(me, '은/는')} 임기 ${text(d, 'term')}에서 찬성 ${text(d, 'yes')}, 반대 ${text(d, 'no')}로 이기지 못했습니다.`,
+    `${josa(me, '은/는')} 임기 ${text(d, 'term')}의 선거에서 선출되지 못했습니다(찬성 ${text(d, 'yes')}, 반대 ${text(d, 'no')}).`,
   'stepped-down': (me, d) =>
-    `${josa(me, '이/가')} ${josa(roles[text(d, 'was')] ?? text(d, 'was'), '을/를')} 그만두었습니다: ${reason(steppedDown, d)}.`,
+    `${josa(me, '이/가')} ${roles[text(d, 'was')] ?? text(d, 'was')}에서 물러났습니다: ${reason(steppedDown, d)}.`,
   'term-raised': (me, d, name) =>
-    `${josa(me, '이/가')} ${whom(d, 'from', name)}의 말을 듣고 임기 ${josa(text(d, 'term'), '으로/로')} 갔습니다.`,
+    `${josa(me, '이/가')} ${whom(d, 'from', name)}의 메시지를 받고 임기를 ${josa(text(d, 'term'), '으로/로')} 올렸습니다.`,
   'second-leader': (me, d, name) =>
-    `${josa(me, '이/가')} 이끄는 임기 ${text(d, 'term')}에서 ${whom(d, 'from', name)}도 리더라고 합니다.`,
+    `임기 ${text(d, 'term')}의 리더는 ${me}인데 ${whom(d, 'from', name)}도 리더라고 주장합니다.`,
   'log-truncated': (me, d) =>
-    `${josa(me, '이/가')} 로그에서 ${list(d, 'from', 'to', entries)}을 잘랐습니다: 리더의 것과 다릅니다.`,
+    `${josa(me, '이/가')} 리더의 로그와 충돌하는 ${josa(list(d, 'from', 'to', entries), '을/를')} 삭제했습니다.`,
   'append-rejected': (me, d, name) =>
-    `${whom(d, 'from', name)}에게 ${text(d, 'prevLogIndex')}번 항목이 없어 ${josa(me, '이/가')} ${text(d, 'nextIndex')}번으로 돌아갑니다.`,
+    `${whom(d, 'from', name)}의 로그가 ${text(d, 'prevLogIndex')}번 엔트리에서 일치하지 않아 ${josa(me, '이/가')} ${text(d, 'nextIndex')}번부터 AppendEntries를 다시 보냅니다.`,
   'snapshot-sent': (me, d, name) =>
-    `${whom(d, 'to', name)}에게 필요한 ${text(d, 'nextIndex')}번 항목이 ${me}의 로그에 더는 없어서 스냅숏을 보냅니다.`,
+    `${whom(d, 'to', name)}에게 필요한 ${text(d, 'nextIndex')}번 엔트리가 ${me}의 로그에서 압축되어 스냅숏을 보냅니다(InstallSnapshot).`,
   'learners-added': (me, d, name) =>
-    `${josa(me, '이/가')} ${and(namesIn(d, 'learners', name))}에게 먼저 투표권 없이 로그를 따라잡게 합니다.`,
+    `${josa(me, '이/가')} ${josa(and(namesIn(d, 'learners', name)), '을/를')} 학습자로 추가했습니다. 먼저 투표권 없이 로그를 따라잡습니다.`,
   'learner-caught-up': (me, d, name) =>
-    `${josa(whom(d, 'node', name), '이/가')} ${me}의 로그를 따라잡아 이제 투표자가 될 수 있습니다.`,
+    `${josa(whom(d, 'node', name), '이/가')} ${me}의 로그를 따라잡아 투표 노드가 될 수 있습니다.`,
   'learner-too-slow': (me, d, name) =>
-    `${josa(me, '은/는')} ${and(namesIn(d, 'nodes', name))}의 따라잡기를 더 기다리지 않습니다: 투표자는 그대로입니다.`,
+    `${josa(and(namesIn(d, 'nodes', name)), '이/가')} 제때 따라잡지 못해 ${josa(me, '이/가')} 멤버십 변경을 취소했습니다.`,
   'joint-entered': (me, d, name) =>
-    `${josa(me, '이/가')} 투표자를 바꾸기 시작합니다: 당분간 ${and(namesIn(d, 'voters', name))}의 과반수와 ${and(namesIn(d, 'incoming', name))}의 과반수가 모두 필요합니다.`,
+    `${josa(me, '이/가')} 공동 합의(joint consensus)를 시작했습니다: 이전 구성(${and(namesIn(d, 'voters', name))})과 새 구성(${and(namesIn(d, 'incoming', name))})의 과반수가 모두 필요합니다.`,
   'configuration-entered': (me, d, name) =>
-    `${josa(me, '이/가')} 변경을 마칩니다: 이제 ${and(namesIn(d, 'voters', name))}만 투표합니다.`,
+    `${josa(me, '이/가')} 새 구성으로 전환했습니다. 투표 노드: ${and(namesIn(d, 'voters', name))}.`,
   'configuration-rolled-back': (me, d, name) =>
-    `${josa(me, '이/가')} 로그에서 투표자 변경을 잘랐습니다: 전처럼 ${and(namesIn(d, 'voters', name))}만 투표합니다.`,
+    `${josa(me, '이/가')} 멤버십 변경을 롤백했습니다. 투표 노드: ${and(namesIn(d, 'voters', name))}.`,
   'transfer-began': (me, d, name) =>
-    `${josa(me, '이/가')} ${whom(d, 'to', name)}에게 리더를 넘기며 그동안 명령을 받지 않습니다.`,
+    `${josa(me, '이/가')} ${whom(d, 'to', name)}에게 리더를 이양합니다. 그동안 명령을 받지 않습니다.`,
   'transfer-given-up': (me, d, name) =>
-    `${josa(whom(d, 'to', name), '이/가')} 제때 리더가 되지 못해 ${josa(me, '이/가')} 계속 이끕니다.`,
+    `${josa(whom(d, 'to', name), '이/가')} 제때 리더가 되지 못해 ${josa(me, '이/가')} 리더로 남습니다.`,
   'no-term-left': (me) =>
-    `${josa(me, '은/는')} 선거에 나설 수 없습니다. 거짓말한 노드가 임기를 마지막 숫자까지 올렸습니다. 새로 시작하세요.`,
+    `${josa(me, '은/는')} 후보가 될 수 없습니다. 비잔틴 노드가 임기를 최댓값까지 올렸습니다. 새로 시작하세요.`,
   'timeout-now': (me, d, name) =>
-    `${josa(whom(d, 'from', name), '이/가')} ${me}에게 리더를 맡겨, 바로 선거를 시작합니다.`,
+    `${josa(me, '이/가')} ${whom(d, 'from', name)}의 TimeoutNow를 받아 바로 선거를 시작합니다.`,
   'snapshot-stale': (me, d, name) =>
-    `${josa(me, '은/는')} ${whom(d, 'from', name)}의 스냅숏을 이미 다 알고 있었습니다.`,
+    `${whom(d, 'from', name)}의 스냅숏은 ${josa(me, '이/가')} 이미 가진 내용입니다.`,
   'broadcast-given-up': (me, d, name) =>
-    `${josa(me, '이/가')} ${whom(d, 'to', name)}에게 보낼 ${text(d, 'sequence')}번 메시지를 포기했습니다: 응답 없이 기다리는 메시지가 너무 많습니다.`,
+    `${josa(me, '이/가')} ${whom(d, 'to', name)}에게 보낼 ${text(d, 'sequence')}번 메시지의 재전송을 중단했습니다: ACK를 받지 못한 메시지가 너무 많습니다.`,
   'relays-for-suspected': (me, d, name) =>
-    `${josa(whom(d, 'origin', name), '이/가')} 멈췄을 수 있어 ${josa(and(sayers(me, d, name)), '이/가')} 가지고 있는 그 메시지를 대신 전합니다.`,
+    `${whom(d, 'origin', name)}의 다운이 의심되어 ${josa(and(sayers(me, d, name)), '이/가')} 그 메시지를 대신 중계합니다.`,
   'broadcast-missed': (me, d, name) =>
-    `${josa(me, '은/는')} ${whom(d, 'origin', name)}의 메시지 ${list(d, 'first', 'last', broadcasts)}을 끝내 받지 못합니다: 다른 노드의 저장소가 가득 차 이미 버렸습니다.`,
+    `${whom(d, 'origin', name)}의 메시지 ${list(d, 'first', 'last', broadcasts)}은 ${me}에게 전달될 수 없습니다: 다른 노드의 버퍼가 가득 차 이미 삭제되었습니다.`,
   'node-suspected': (me, d, name) =>
-    d['hearsay'] === true
-      ? `${josa(and(sayers(me, d, name)), '이/가')} ${josa(whom(d, 'node', name), '을/를')} 의심합니다: 다른 노드들이 소식을 듣지 못합니다.`
-      : `${josa(and(sayers(me, d, name)), '이/가')} ${josa(whom(d, 'node', name), '을/를')} 의심합니다: 너무 오래 조용하고 아무도 닿지 못합니다.`,
+    d['hearsay'] === true ? `${josa(and(sayers(me, d, name)), '이/가')} ${whom(d, 'node', name)}의 다운을 의심합니다: 다른 노드의 장애 감지기가 보고했습니다.` : `${josa(and(sayers(me, d, name)), '이/가')} ${whom(d, 'node', name)}의 다운을 의심합니다: 장애 감지기(failure detector)가 응답을 받지 못했습니다.`,
   'node-trusted': (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '이/가')} ${josa(whom(d, 'node', name), '을/를')} 다시 믿습니다.`,
+    `${josa(and(sayers(me, d, name)), '이/가')} ${whom(d, 'node', name)}에 대한 의심을 해제했습니다.`,
   'node-confirmed': (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '은/는')} ${josa(whom(d, 'node', name), '이/가')} 떠난 것으로 봅니다: 제때 반박이 없었습니다.`,
+    `${josa(and(sayers(me, d, name)), '이/가')} ${josa(whom(d, 'node', name), '을/를')} 다운으로 판정했습니다: 제때 반박이 없었습니다.`,
   'accusation-refuted': (me, d) =>
-    `${josa(me, '이/가')} 의심받았지만 살아 있습니다: 인카네이션 ${josa(text(d, 'incarnation'), '으로/로')} 알립니다.`,
+    `${josa(me, '이/가')} 인카네이션 ${josa(text(d, 'incarnation'), '을/를')} 알려 다운 의심을 반박했습니다.`,
   'neighbour-down': (me, d, name) =>
-    `${josa(me, '은/는')} ${josa(whom(d, 'node', name), '과/와')} 더는 이웃이 아닙니다: ${neighbourDown[text(d, 'why')] ?? text(d, 'why')}.`,
+    `${josa(me, '이/가')} ${josa(whom(d, 'node', name), '을/를')} 이웃에서 제외했습니다: ${neighbourDown[text(d, 'why')] ?? text(d, 'why')}.`,
   'candidate-failed': (me, d, name) =>
-    `${josa(me, '이/가')} ${josa(whom(d, 'node', name), '을/를')} 이웃으로 삼지 못했습니다: 응답이 없습니다.`,
+    `${josa(me, '이/가')} ${josa(whom(d, 'node', name), '을/를')} 이웃으로 추가하지 못했습니다: 응답이 없습니다.`,
   graft: (me, d, name) =>
-    `${josa(me, '은/는')} ${whom(d, 'origin', name)}의 ${text(d, 'sequence')}번 메시지를 소식만 듣고 받지 못해 ${whom(d, 'to', name)}에게 요청합니다.`,
+    `${josa(me, '은/는')} ${whom(d, 'origin', name)}의 ${text(d, 'sequence')}번 메시지를 ID만 받아 ${whom(d, 'to', name)}에게 요청합니다(GRAFT).`,
   'message-given-up': (me, d, name) =>
-    `${josa(me, '은/는')} ${whom(d, 'origin', name)}의 ${text(d, 'sequence')}번 메시지를 더 물어볼 이웃이 없습니다. 나중에 이웃과 비교해 찾습니다.`,
+    `${josa(me, '은/는')} ${whom(d, 'origin', name)}의 ${text(d, 'sequence')}번 메시지를 더 요청할 이웃이 없어 안티 엔트로피(anti-entropy)를 기다립니다.`,
   'tree-optimized': (me, d, name) =>
     `${josa(me, '은/는')} 이제 ${whom(d, 'from', name)} 대신 ${whom(d, 'to', name)}에게서 메시지를 받습니다: ${text(d, 'fewer')}홉 더 짧습니다.`,
   'gap-given-up': (me, d, name) =>
     `${josa(me, '은/는')} ${whom(d, 'origin', name)}의 메시지 ${list(d, 'from', 'to', broadcasts)}을 더는 기다리지 않습니다.`,
   'origin-refused': (me, d, name) =>
-    `${josa(me, '은/는')} ${whom(d, 'origin', name)}의 메시지를 받지 않습니다: 아는 발신자가 너무 많습니다.`,
+    `${josa(me, '은/는')} ${whom(d, 'origin', name)}의 메시지를 받지 않습니다: 추적 중인 송신자가 너무 많습니다.`,
   ...paxosNotesKo,
   ...pbftNotesKo,
   ...zabNotesKo,

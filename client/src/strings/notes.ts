@@ -3,5 +3,8 @@ import { korean } from './language.js';
 import { notesEn } from './notes.en.js';
 import type { Notes } from './sentence.js';
 
-/** The sentences of the protocols' notes, by code. Apart from all else, since only screens that are loaded later show them. */
+/**
+ * The sentence for each protocol note code, in the current language. It is separate from `strings` because
+ * only lazily loaded screens need it.
+ */
 export const notes = computed<Notes>(() => korean.value?.notesKo ?? notesEn);

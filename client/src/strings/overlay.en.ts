@@ -1,33 +1,19 @@
-import { num } from './sentence.js';
+import { counted } from './sentence.js';
 
-/** The list of keys, and that of refused changes, in English. */
+/** English text for two dialogs: the keyboard shortcuts and the rejected changes to the room. */
 export const overlayEn = {
   keysHelp: {
-    title: 'Keys',
-    list: [
-      ['space', 'pause, resume'],
-      ['c', 'to the command box'],
-      ['← →', 'another node'],
-      ['b n', 'one moment back, to now'],
-      ['z', 'alone: back to before the last thing you did'],
-      ['w', 'this screen as the wall, and back'],
-      ['1 2 3', 'room, Stage, my node'],
-      ['g', 'next group'],
-      ['q', 'code and QR code'],
-      ['t', 'dark, light'],
-      ['l', 'English, 한국어'],
-      ['Esc', 'close'],
-      ['?', 'this list'],
-    ],
+    title: 'Keyboard shortcuts',
+    list: [['space', 'pause, resume'], ['c', 'focus the command box'], ['← →', 'previous, next node'], ['b n', 'previous event, back to now'], ['z', 'undo (playground only)'], ['w', 'toggle the projector view'], ['1 2 3', 'room, cluster, my node'], ['g', 'next group'], ['q', 'room code and QR code'], ['t', 'dark, light'], ['l', 'English, 한국어'], ['Esc', 'close'], ['?', 'this list']],
   },
 
-  refusedTitle: 'Refused',
+  refusedTitle: 'Rejected changes',
   refusedKinds: {
-    forged: (who: string) => `${who} sent a forged change of the room.`,
-    'other-host': (who: string) => `${who} sent another host’s room.`,
-    older: (who: string) => `${who} sent an older state of the room again.`,
-    overtaken: (who: string) => `A change of yours could not be made any more: ${who} was first.`,
-    lost: (who: string) => `Something you had changed before is not in the room as ${who} has it.`,
+    forged: (who: string) => `${who} sent a forged change to the room.`,
+    'other-host': (who: string) => `${who} sent a room that belongs to another host.`,
+    older: (who: string) => `${who} resent an outdated version of the room.`,
+    overtaken: (who: string) => `Your change was not applied, because ${who} made a conflicting change first.`,
+    lost: (who: string) => `One of your earlier changes is missing from ${who}’s copy of the room.`,
   } as { readonly [kind: string]: (who: string) => string },
-  times: (n: number) => `${num(n)} times`,
+  times: (n: number) => counted(n, 'time'),
 };

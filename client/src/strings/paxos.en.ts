@@ -1,78 +1,78 @@
 import { and } from './names.en.js';
-import { type Notes, num, sayers, text, whom } from './sentence.js';
+import { counted, type Notes, num, plural, sayers, text, whom } from './sentence.js';
 
-/** The table of ballots, in English. */
+/** English text for the table of Paxos ballots. */
 export const ballotsEn = {
   promised: 'promised',
   accepted: 'accepted',
-  chosen: 'knows as chosen',
-  /** Under a node. */
+  chosen: 'learned',
+  /** The status label under a node in the cluster view. */
   state: (promised: number, accepted: string | null) =>
     accepted === null ? `promised ${num(promised)}` : `accepted ${accepted} · promised ${num(promised)}`,
-  knows: (value: string) => `knows ${value}`,
+  knows: (value: string) => `learned ${value}`,
   nothingChosen: 'Nothing chosen yet',
-  nothing: 'Nobody has accepted anything yet.',
+  nothing: 'No value has been accepted yet.',
   progress: (value: string, votes: number, quorum: number, ballot: number) =>
-    `“${value}” has ${votes} of the ${quorum} votes that it takes under ballot ${num(ballot)}.`,
+    `“${value}” has ${counted(votes, 'acceptance')} in ballot ${num(ballot)}. The quorum is ${quorum}.`,
   again: (value: string, votes: number, quorum: number, ballot: number) =>
-    `“${value}” is proposed again, since it may be chosen already: ${votes} of ${quorum} votes under ballot ${num(ballot)}.`,
+    `“${value}” is proposed again because it may already be chosen. It has ${votes} of the ${quorum} acceptances needed in ballot ${num(ballot)}.`,
   unknown: (value: string, votes: number, ballot: number) =>
-    `“${value}” has ${votes} votes under ballot ${num(ballot)}: it is chosen, and nobody knows it yet.`,
+    `“${value}” is chosen, with ${counted(votes, 'acceptance')} in ballot ${num(ballot)}, but no node has learned that yet.`,
   isChosen: (value: string, by: string, known: number, all: number) =>
-    `“${value}” is chosen, proposed by ${by}; ${known === all ? 'everybody knows' : `${known} of ${all} know`} it.`,
-  two: (one: string, other: string) => `Two values are taken for chosen: “${one}” and “${other}”.`,
+    `${by}’s “${value}” is chosen. ${known === all ? 'Every node has' : `${known} of ${all} nodes ${plural(known, 'has', 'have')}`} learned it.`,
+  two: (one: string, other: string) => `Nodes have learned two different values: “${one}” and “${other}”.`,
   of: (value: string, by: string) => `“${value}”, proposed by ${by}`,
-  halfWay: 'Crash once one has accepted',
+  halfWay: 'Crash proposer in phase 2',
   halfWayTitle:
-    'This tab’s node proposes a value, and crashes when one other has accepted it; just enough are left',
+    'Your node proposes a value and crashes after one other node accepts it. Exactly a quorum stays up',
   halfWayValue: 'red',
-  isBegun: 'Somebody has proposed something already. Start anew.',
-  needsFive: 'It takes five voters or seven, and this tab among them.',
-  /** Paxos' fields in the inspector. */
+  isBegun: 'A value has already been proposed. Start a new run.',
+  needsFive: 'This needs five or seven voters, including this tab.',
+  /** Labels for Paxos's state fields in the inspector. */
   detail: {
     promised: 'promised ballot',
-    accepted: 'accepted under ballot',
+    accepted: 'accepted ballot',
     acceptedValue: 'accepted value',
-    acceptedBy: 'accepted, of',
+    acceptedBy: 'accepted value’s proposer',
     acceptedDigest: 'accepted digest',
     chosenValue: 'chosen value',
-    chosenBy: 'chosen, of',
+    chosenBy: 'chosen value’s proposer',
     chosenDigest: 'chosen digest',
-    quorum: 'votes that it takes',
-    wanted: 'wants',
+    quorum: 'quorum',
+    wanted: 'own value',
   } as { readonly [field: string]: string },
 };
 
-/** A value to have chosen, in English. */
+/** English text for proposing a Paxos value and reporting the outcome. */
 export const proposeEn = {
-  title: (name: string) => `Propose a value, as ${name}`,
+  title: (name: string) => `Propose a value via ${name}`,
   placeholder: 'pizza',
-  help: 'Of all that anybody proposes, one value is chosen.',
-  waits: (value: string) => `“${value}” is on its way.`,
+  help: 'Only one of the proposed values is chosen.',
+  waits: (value: string) => `Proposing “${value}”…`,
   own: (value: string) => `“${value}” is chosen.`,
-  same: (value: string, by: string) => `“${value}” is chosen: ${by} had proposed the same.`,
-  another: (own: string, value: string, by: string) => `“${value}” of ${by} is chosen. Your “${own}” is not.`,
+  same: (value: string, by: string) => `“${value}” is chosen. ${by} proposed the same value.`,
+  another: (own: string, value: string, by: string) => `${by}’s “${value}” is chosen, not your “${own}”.`,
 };
 
-/** Sentences for the notes of Paxos. */
+/** English sentence for each Paxos note code. */
 export const paxosNotesEn = {
-  'ballot-begun': (me, d) => `${me} begins ballot ${text(d, 'ballot')} and asks for promises.`,
+  'ballot-begun': (me, d) => `Phase 1: ${me} sent Prepare for ballot ${text(d, 'ballot')}.`,
   promised: (me, d, name) =>
-    `${and(sayers(me, d, name))} promised ${whom(d, 'to', name)} to accept nothing below ballot ${text(d, 'ballot')}.`,
+    `${and(sayers(me, d, name))} promised ${whom(d, 'to', name)} to reject ballots below ${text(d, 'ballot')}.`,
   'ballot-refused': (me, d, name) =>
-    `${and(sayers(me, d, name))} refused ballot ${text(d, 'ballot')} of ${whom(d, 'to', name)}: ballot ${text(d, 'promised')} is promised.`,
+    `${and(sayers(me, d, name))} rejected ${whom(d, 'to', name)}’s ballot ${text(d, 'ballot')}, having promised ballot ${text(d, 'promised')}.`,
   'ballot-won': (me, d) =>
-    `${me} leads: a majority has promised ballot ${text(d, 'ballot')}, for all slots that follow.`,
+    `${me} completed phase 1 and is the leader: a quorum promised ballot ${text(d, 'ballot')} for all later slots.`,
   'value-free': (me, d) =>
-    `${me} has a majority for ballot ${text(d, 'ballot')} that has accepted nothing, and may choose: “${text(d, 'value')}”.`,
+    `Phase 2: no promise for ballot ${text(d, 'ballot')} reported an accepted value, so ${me} is free to propose “${text(d, 'value')}”.`,
   'value-bound': (me, d, name) =>
-    `${me} has a majority for ballot ${text(d, 'ballot')} and must propose “${text(d, 'value')}” of ${whom(d, 'by', name)}: it was accepted under ballot ${text(d, 'earlier')}.`,
+    `Phase 2: ${me} must propose ${whom(d, 'by', name)}’s “${text(d, 'value')}” in ballot ${text(d, 'ballot')}, because it was accepted in ballot ${text(d, 'earlier')}.`,
   'pre-empted': (me, d, name) =>
-    `${me} gives up ballot ${text(d, 'ballot')}: ${whom(d, 'from', name) === me ? 'it has itself' : `${whom(d, 'from', name)} has`} promised ballot ${text(d, 'promised')}.`,
+    `${me} abandoned ballot ${text(d, 'ballot')}: ${whom(d, 'from', name) === me ? 'it has itself' : `${whom(d, 'from', name)} has`} promised ballot ${text(d, 'promised')}.`,
   'no-ballot-left': (me) =>
-    `${me} can propose no more: a node that lied has used the last ballot there is. Start anew.`,
+    `${me} can’t propose: a Byzantine node used the highest possible ballot. Start a new run.`,
   accepted: (me, d, name) =>
-    `${and(sayers(me, d, name))} accepted “${text(d, 'value')}” under ballot ${text(d, 'ballot')}.`,
+    `${and(sayers(me, d, name))} accepted “${text(d, 'value')}” in ballot ${text(d, 'ballot')}.`,
   chosen: (me, d, name) =>
-    `“${text(d, 'value')}” of ${whom(d, 'by', name)} is chosen, as ${and(sayers(me, d, name))} ${sayers(me, d, name).length > 1 ? 'know' : 'knows'}.`,
+    `${and(sayers(me, d, name))} learned that ${whom(d, 'by', name)}’s “${text(d, 'value')}” is chosen.`,
 } as const satisfies Notes;

@@ -1,52 +1,48 @@
 import { and } from './names.en.js';
-import { type Notes, num, reason, sayers, text, whom } from './sentence.js';
+import { counted, type Notes, reason, sayers, text, whom } from './sentence.js';
 
 const leaves: { readonly [reason: string]: string } = {
-  'request-not-executed': 'a request was not executed in time',
-  'no-new-view': 'the view before did not begin in time',
-  'others-left': 'enough others ask for one',
-  'one-left-alone': 'one has left alone, and answers need it',
-  'new-view-refused': 'the primary of the view before began it with a lie',
+  'request-not-executed': 'a request timed out',
+  'no-new-view': 'the previous view did not start in time',
+  'others-left': 'enough other replicas have requested one',
+  'one-left-alone': 'a replica left the view alone, and its replies are needed',
+  'new-view-refused': 'the previous primary sent an invalid NEW-VIEW',
 };
 
 const takenOver = (proposals: number): string =>
-  proposals === 0
-    ? 'nothing to take over'
-    : proposals === 1
-      ? '1 proposal taken over'
-      : `${num(proposals)} proposals taken over`;
+  proposals === 0 ? 'no proposals carried over' : `${counted(proposals, 'proposal')} carried over`;
 
-/** Sentences for the notes of PBFT. */
+/** English sentence for each PBFT note code. */
 export const pbftNotesEn = {
   'view-change': (me, d, name) =>
-    `${and(sayers(me, d, name))} ${sayers(me, d, name).length > 1 ? 'ask' : 'asks'} for view ${text(d, 'view')}: ${reason(leaves, d)}.`,
+    `${and(sayers(me, d, name))} requested a view change to view ${text(d, 'view')}: ${reason(leaves, d)}.`,
   'view-entered': (me, d, name) =>
-    `View ${text(d, 'view')} begins at ${and(sayers(me, d, name))}, with ${takenOver(Number(d['prePrepares']))}.`,
-  // Only what is seen, and no names: who lies is for those who watch to find out.
+    `${and(sayers(me, d, name))} entered view ${text(d, 'view')}, with ${takenOver(Number(d['prePrepares']))}.`,
+  // These sentences do not name the primary, so that the class can work out which node is Byzantine.
   'conflicting-pre-prepare': (me, d) =>
-    `${me} holds two batches for number ${text(d, 'sequence')}, both signed by the primary of view ${text(d, 'view')}.`,
+    `${me} has two conflicting PRE-PREPAREs for sequence number ${text(d, 'sequence')}, both signed by the primary of view ${text(d, 'view')}.`,
   'wrong-digest': (me, d, name) =>
-    `${me} refuses what ${whom(d, 'from', name)} proposes for number ${text(d, 'sequence')}: the digest is not the batch’s.`,
+    `${me} rejected ${whom(d, 'from', name)}’s proposal for sequence number ${text(d, 'sequence')}: the digest does not match the batch.`,
   'batch-missing': (me, d) =>
-    `${me} knows only the digest of number ${text(d, 'sequence')} and asks for the batch.`,
+    `${me} has only the digest for sequence number ${text(d, 'sequence')} and requests the batch.`,
   'view-change-refused': (me, d, name) =>
-    `${me} does not count that ${whom(d, 'from', name)} asks for view ${text(d, 'view')}: its certificates prove nothing.`,
+    `${me} rejected ${whom(d, 'from', name)}’s VIEW-CHANGE for view ${text(d, 'view')}: its certificates are invalid.`,
   'new-view-incomplete': (me, d, name) =>
-    `${me} can’t check yet how ${whom(d, 'from', name)} begins view ${text(d, 'view')}: a view change is missing.`,
+    `${me} can’t verify ${whom(d, 'from', name)}’s NEW-VIEW for view ${text(d, 'view')} yet: a VIEW-CHANGE is missing.`,
   'new-view-refused': (me, d) =>
-    `${me} leaves view ${text(d, 'view')}: its primary begins it otherwise than the certificates demand.`,
+    `${me} left view ${text(d, 'view')}: the primary’s NEW-VIEW contradicts the certificates.`,
   'checkpoint-stable': (me, d, name) =>
-    `At ${and(sayers(me, d, name))} the checkpoint at number ${text(d, 'sequence')} is stable: a quorum has the same state.`,
+    `The checkpoint at sequence number ${text(d, 'sequence')} is stable on ${and(sayers(me, d, name))}: a quorum has the same state.`,
   'state-diverged': (me, d) =>
-    `A quorum has another state at number ${text(d, 'sequence')} than ${me}: more nodes lie than the group survives.`,
+    `${me}’s state at sequence number ${text(d, 'sequence')} differs from a quorum’s: more than f replicas are Byzantine.`,
   'state-asked': (me, d, name) =>
-    `${me} is behind and asks ${whom(d, 'from', name)} for the state at number ${text(d, 'sequence')}.`,
+    `${me} is behind and requests the state at sequence number ${text(d, 'sequence')} from ${whom(d, 'from', name)}.`,
   'state-sent': (me, d, name) =>
-    `${me} sends the state at number ${text(d, 'sequence')} to ${whom(d, 'to', name)}.`,
+    `${me} sent the state at sequence number ${text(d, 'sequence')} to ${whom(d, 'to', name)}.`,
   'state-refused': (me, d, name) =>
-    `${me} refuses the state that ${whom(d, 'from', name)} sent: its proof is about another.`,
+    `${me} rejected the state from ${whom(d, 'from', name)}: it does not match the checkpoint’s proof.`,
   'request-refused': (me, d, name) =>
-    `${me} does not take a request of ${whom(d, 'client', name)}: too many wait.`,
+    `${me} rejected a request from ${whom(d, 'client', name)}: too many are pending.`,
   'read-refused': (me, d, name) =>
-    `${me} does not answer a read of ${whom(d, 'client', name)}: too many wait.`,
+    `${me} rejected a read from ${whom(d, 'client', name)}: too many are pending.`,
 } as const satisfies Notes;

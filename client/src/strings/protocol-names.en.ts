@@ -1,14 +1,14 @@
-/** The lobby's words for each protocol, in English. */
+/** English name and one-line description of each protocol, as shown in the lobby. */
 export const protocolNamesEn = {
-  paxos: { name: 'Paxos', text: 'one value that all agree on, once and for all' },
+  paxos: { name: 'Paxos', text: 'consensus on a single value, in two phases' },
   'multi-paxos': {
     name: 'Multi-Paxos',
-    text: 'Paxos for one value after the other: a log that all agree on',
+    text: 'a replicated log, with one Paxos instance per slot',
   },
-  raft: { name: 'Raft', text: 'a log that all agree on' },
-  zab: { name: 'ZAB', text: 'the same, as ZooKeeper does it: whoever knows most leads' },
-  pbft: { name: 'PBFT', text: 'a log that all agree on, though fewer than a third may lie' },
-  'best-effort': { name: 'Best-effort broadcast', text: 'each message to all, while its sender lives' },
-  reliable: { name: 'Reliable broadcast', text: 'each message to all or to none' },
-  gossip: { name: 'Gossip', text: 'a tree grown of few links each, that mends itself' },
+  raft: { name: 'Raft', text: 'a replicated log with an elected leader' },
+  zab: { name: 'ZAB', text: 'ZooKeeper’s atomic broadcast: the most up-to-date node leads' },
+  pbft: { name: 'PBFT', text: 'a replicated log that tolerates f Byzantine nodes among 3f + 1' },
+  'best-effort': { name: 'Best-effort broadcast', text: 'all nodes deliver, unless the sender crashes' },
+  reliable: { name: 'Reliable broadcast', text: 'all correct nodes deliver, or none does' },
+  gossip: { name: 'Gossip', text: 'gossip over a self-repairing spanning tree (Plumtree)' },
 };

@@ -1,12 +1,12 @@
 import type { Observation } from '@quorate/shared/core';
-import { num } from './sentence.js';
+import { counted, num } from './sentence.js';
 
-/** Words that differ from protocol to protocol. */
+/** The UI text that differs between protocols, such as the names of roles, messages and epochs. */
 export type ProtocolWords = {
   readonly note: string;
-  /** Headings of the cluster as a table. */
+  /** Column headings of the cluster table. */
   readonly columns: readonly string[];
-  /** The heading of what the nodes agree on, side by side. */
+  /** Heading of the view that shows each node's log side by side. */
   readonly record: string;
   readonly leads: string;
   readonly staleLead: string;
@@ -16,26 +16,32 @@ export type ProtocolWords = {
   readonly waitsForLeader: string;
   readonly reign: string;
   readonly leader: string;
-  /** Names for the fields that every protocol tells; one without is left out. */
+  /** Labels for the log indices that every protocol reports. An index without a label is not shown. */
   readonly indices: { readonly [index in 'lastIndex' | 'commitIndex' | 'appliedIndex']?: string };
-  /** What happens where the lab stops at the next vote. */
+  /** Describes the `vote` breakpoint. It completes the phrase "Pause when…". */
   readonly atVote: string;
   readonly legend: { readonly [kind: string]: string };
-  /** Kinds of messages that this language calls otherwise than their paper. */
+  /** Translated message names. A message that is not listed keeps its name from the paper. */
   readonly kinds?: { readonly [kind: string]: string };
-  /** The state of whoever asks for a reign. */
+  /**
+   * Formats the status of a node that is collecting votes for a new epoch, with `yes` of `needed` votes so
+   * far.
+   */
   readonly asks: (role: string, reign: number, yes: number, needed: number) => string;
   readonly mine: {
     readonly lead: string;
     readonly follow: string;
     readonly asks: { readonly [role: string]: string };
-    /** What a node is there for, by its role, where it asks for nothing. */
+    /** Explains each role to the node's owner. It is not shown while the node is collecting votes. */
     readonly parts: { readonly [role: string]: string };
     readonly record: string;
     readonly summary: (of: Observation) => string;
     readonly ofReign: (leader: string, reign: number) => string;
     readonly reign: (reign: number) => string;
-    /** The next thing to come, where there is one: under a leader, without one, as the leader, as one who asks. */
+    /**
+     * These describe what the node's running timer will trigger: `ifSilent` under a leader, `ifNobody` without one,
+     * and `leads` on the leader itself.
+     */
     readonly ifSilent?: (leader: string, time: string) => string;
     readonly ifNobody?: (time: string) => string;
     readonly leads?: (time: string) => string;
@@ -47,246 +53,206 @@ export type ProtocolWordsTable = {
   readonly [table in 'raft' | 'multi-paxos' | 'zab' | 'pbft' | 'paxos']: ProtocolWords;
 };
 
-/** By the name of the protocol's table in `views/protocols.ts`, in English. */
+/** English text for each protocol, keyed by the `words` field of its profile in `views/protocols.ts`. */
 export const protocolWordsEn: ProtocolWordsTable = {
   raft: {
-    note: 'number and colour: the term',
+    note: 'number and colour: term',
     columns: ['Node', 'Role', 'Term', 'Last', 'Committed', 'Applied', 'State'],
     record: 'Logs',
     leads: 'leader',
     staleLead: 'stale leader',
     crashLeader: 'Crash the leader',
-    cutLeader: 'Cut the leader off',
-    noLeader: 'There is no leader now.',
-    waitsForLeader: 'waits: no leader yet',
-    atVote: 'a candidate gets a vote',
+    cutLeader: 'Isolate the leader',
+    noLeader: 'There is no leader.',
+    waitsForLeader: 'pending: no leader yet',
+    atVote: 'a candidate receives a vote',
     reign: 'term',
     leader: 'leader',
     indices: { lastIndex: 'lastLogIndex', commitIndex: 'commitIndex', appliedIndex: 'lastApplied' },
-    legend: {
-      entries: 'carries entries',
-      empty: 'none',
-      ask: 'asks for a vote',
-      yes: 'yes',
-      no: 'no',
-    },
-    /** Said of a node that asks for a reign, where the role alone does not say it. */
+    legend: { entries: 'AppendEntries', empty: 'heartbeat', ask: 'RequestVote', yes: 'accepted', no: 'rejected' },
     asks: (role) => role,
     mine: {
       lead: 'You are the leader',
       follow: 'You are a follower',
-      asks: { candidate: 'You are a candidate', 'pre-candidate': 'You ask for pre-votes' },
+      asks: { candidate: 'You are a candidate', 'pre-candidate': 'You are a pre-candidate' },
       parts: {
-        leader: 'You put all words in one order, and the others write them down.',
-        follower: 'You write down what the leader sends. A word is decided once most have it on disk.',
+        leader: 'You append commands to your log and replicate it. You commit an entry once a quorum stores it.',
+        follower: 'You copy the leader’s log. The leader commits an entry once a quorum stores it.',
       },
       record: 'My log',
       summary: ({ lastIndex, commitIndex }) =>
         `${counted(lastIndex, 'entry', 'entries')}, ${num(commitIndex)} committed`,
-      ofReign: (leader, reign) => `of ${leader}, term ${reign}`,
+      ofReign: (leader, reign) => `leader ${leader}, term ${reign}`,
       reign: (reign) => `term ${reign}`,
-      ifSilent: (leader, time) => `If ${leader} stays silent for ${time}, you call an election.`,
-      ifNobody: (time) => `If nobody leads within ${time}, you call an election.`,
-      leads: (time) => `In ${time} you tell the others again that you lead.`,
-      votesSoFar: (yes, needed) => `${yes} of the ${needed} votes you need.`,
+      ifSilent: (leader, time) => `Election timeout: with no heartbeat from ${leader} in ${time}, you start an election.`,
+      ifNobody: (time) => `Election timeout: with no leader in ${time}, you start an election.`,
+      leads: (time) => `Your next heartbeat is due in ${time}.`,
+      votesSoFar: (yes, needed) => `You have ${counted(yes, 'vote')}. The quorum is ${needed}.`,
     },
   },
   'multi-paxos': {
-    note: 'number and colour: the ballot',
+    note: 'number and colour: ballot',
     columns: ['Node', 'Role', 'Ballot', 'Last', 'Chosen', 'Applied', 'State'],
-    record: 'What is chosen',
+    record: 'Slots',
     leads: 'leader',
-    staleLead: 'leader of an old ballot',
+    staleLead: 'stale leader',
     crashLeader: 'Crash the leader',
-    cutLeader: 'Cut the leader off',
-    noLeader: 'There is no leader now.',
-    waitsForLeader: 'waits: no leader yet',
-    atVote: 'somebody who would lead gets one more promise',
+    cutLeader: 'Isolate the leader',
+    noLeader: 'There is no leader.',
+    waitsForLeader: 'pending: no leader yet',
+    atVote: 'a proposer receives a promise',
     reign: 'ballot',
     leader: 'leader',
     indices: { lastIndex: 'last slot', commitIndex: 'chosen', appliedIndex: 'applied' },
-    legend: {
-      Prepare: 'prepare',
-      Promise: 'promise',
-      Accept: 'accept',
-      Accepted: 'accepted',
-      Heartbeat: 'heartbeat',
-      Learn: 'learn',
-    },
-    asks: (role, _, yes, needed) => `${role} · ${yes} of ${needed}`,
+    legend: { Prepare: 'Prepare', Promise: 'Promise', Accept: 'Accept', Accepted: 'Accepted', Heartbeat: 'heartbeat', Learn: 'Learn' },
+    asks: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
     mine: {
       lead: 'You are the leader',
       follow: 'You are an acceptor',
-      asks: { preparing: 'You ask for promises' },
+      asks: { preparing: 'You are in phase 1 (prepare)' },
       parts: {
-        leading: 'You give each word its slot, and ask the others to accept it.',
-        acceptor: 'You accept what the leader proposes. A word is decided once most have accepted it.',
+        leading: 'You assign each command a slot and ask the acceptors to accept it (phase 2).',
+        acceptor: 'You accept the leader’s proposals. A slot’s value is chosen once a quorum accepts it.',
       },
       record: 'My slots',
       summary: ({ commitIndex }) => `${counted(commitIndex, 'slot', 'slots')} chosen`,
-      ofReign: (leader, reign) => `of ${leader}, ballot ${reign}`,
+      ofReign: (leader, reign) => `leader ${leader}, ballot ${reign}`,
       reign: (reign) => (reign === 0 ? '' : `ballot ${reign}`),
-      ifSilent: (leader, time) => `If ${leader} stays silent for ${time}, you begin a ballot.`,
-      ifNobody: (time) => `If nobody leads within ${time}, you begin a ballot.`,
-      leads: (time) => `In ${time} you tell the others again that you lead.`,
-      votesSoFar: (yes, needed) => `${yes} of the ${needed} promises you need.`,
+      ifSilent: (leader, time) => `With no heartbeat from ${leader} in ${time}, you start a new ballot.`,
+      ifNobody: (time) => `With no leader in ${time}, you start a new ballot.`,
+      leads: (time) => `Your next heartbeat is due in ${time}.`,
+      votesSoFar: (yes, needed) => `You have ${counted(yes, 'promise')}. The quorum is ${needed}.`,
     },
   },
   zab: {
-    note: 'number and colour: the epoch',
+    note: 'number and colour: epoch',
     columns: ['Node', 'Role', 'Epoch', 'Last', 'Committed', 'Applied', 'State'],
     record: 'Histories',
     leads: 'leader',
-    staleLead: 'leader of an old epoch',
+    staleLead: 'stale leader',
     crashLeader: 'Crash the leader',
-    cutLeader: 'Cut the leader off',
-    noLeader: 'There is no leader now.',
-    waitsForLeader: 'waits: no leader yet',
-    atVote: 'somebody who would lead gets one more vote or promise',
+    cutLeader: 'Isolate the leader',
+    noLeader: 'There is no leader.',
+    waitsForLeader: 'pending: no leader yet',
+    atVote: 'a prospective leader receives a vote or acknowledgement',
     reign: 'epoch',
     leader: 'leader',
     indices: { lastIndex: 'last', commitIndex: 'committed', appliedIndex: 'delivered' },
-    legend: {
-      Propose: 'propose',
-      Ack: 'ack',
-      Commit: 'commit',
-      Notification: 'vote',
-      LeaderInfo: 'new epoch',
-      Diff: 'synchronize',
-      Ping: 'ping',
-    },
-    asks: (role, _, yes, needed) => `${role} · ${yes} of ${needed}`,
+    legend: { Propose: 'PROPOSAL', Ack: 'ACK', Commit: 'COMMIT', Notification: 'election', LeaderInfo: 'discovery', Diff: 'synchronization', Ping: 'heartbeat' },
+    asks: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
     mine: {
       lead: 'You are the leader',
       follow: 'You are a follower',
       asks: {
-        looking: 'You look for a leader',
-        'prospective-leader': 'You would lead',
+        looking: 'You are electing a leader',
+        'prospective-leader': 'You are the prospective leader',
         observing: 'You are an observer',
       },
       parts: {
-        leading: 'You put all words in one order, and the others write them down.',
-        following: 'You write down what the leader sends. A word is decided once most have it on disk.',
-        observing: 'You hear all that is decided, and read it here. Nobody waits for you.',
+        leading: 'Broadcast phase: you order the transactions, and commit each one that a quorum acknowledges.',
+        following: 'You log and acknowledge the leader’s proposals. A quorum of ACKs commits one.',
+        observing: 'You receive committed transactions and serve reads, but don’t count towards a quorum.',
       },
       record: 'My history',
       summary: ({ lastIndex, commitIndex }) =>
         `${counted(lastIndex, 'transaction', 'transactions')}, ${num(commitIndex)} committed`,
-      ofReign: (leader, reign) => `of ${leader}, epoch ${reign}`,
+      ofReign: (leader, reign) => `leader ${leader}, epoch ${reign}`,
       reign: (reign) => (reign === 0 ? '' : `epoch ${reign}`),
-      votesSoFar: (yes, needed) => `${yes} of the ${needed} you need.`,
+      votesSoFar: (yes, needed) => `You have ${yes} so far. The quorum is ${needed}.`,
     },
   },
   pbft: {
-    note: 'number and colour: the view',
+    note: 'number and colour: view',
     columns: ['Node', 'Role', 'View', 'Low watermark', 'Executed', 'High watermark', 'State'],
     record: 'Sequence numbers',
     leads: 'primary',
-    staleLead: 'primary of an old view',
+    staleLead: 'stale primary',
     crashLeader: 'Crash the primary',
-    cutLeader: 'Cut the primary off',
-    noLeader: 'There is no primary now.',
-    waitsForLeader: 'waits: no primary yet',
-    atVote: 'a view-change is counted',
+    cutLeader: 'Isolate the primary',
+    noLeader: 'There is no primary.',
+    waitsForLeader: 'pending: no primary yet',
+    atVote: 'a VIEW-CHANGE is counted',
     reign: 'view',
     leader: 'primary',
     indices: { appliedIndex: 'commands executed' },
-    legend: {
-      PrePrepare: 'pre-prepare',
-      Prepare: 'prepare',
-      Commit: 'commit',
-      ViewChange: 'view-change',
-      NewView: 'new-view',
-      Checkpoint: 'checkpoint',
-      Request: 'request',
-      Reply: 'reply',
-      Status: 'status, fetch',
-    },
-    asks: (_, reign, yes, needed) => `wants view ${reign} · ${yes} of ${needed}`,
+    legend: { PrePrepare: 'PRE-PREPARE', Prepare: 'PREPARE', Commit: 'COMMIT', ViewChange: 'VIEW-CHANGE', NewView: 'NEW-VIEW', Checkpoint: 'CHECKPOINT', Request: 'REQUEST', Reply: 'REPLY', Status: 'status, fetch' },
+    asks: (_, reign, yes, needed) => `change to view ${reign} · ${yes}/${needed}`,
     mine: {
       lead: 'You are the primary',
       follow: 'You are a backup',
-      asks: { 'view-change': 'You ask for the next view' },
+      asks: { 'view-change': 'You are requesting a view change' },
       parts: {
-        primary: 'You put all words in one order, and the others check that you tell everybody the same.',
-        backup: 'You check what the primary says, and tell the others what you heard.',
+        primary: 'You order requests with PRE-PREPARE. The backups cross-check, in case you are Byzantine.',
+        backup: 'You confirm the primary’s order with PREPARE and COMMIT. With 3f + 1 replicas, a quorum is 2f + 1.',
       },
       record: 'My sequence numbers',
       summary: ({ slots }) =>
         slots === undefined
           ? ''
-          : `executed up to ${num(slots.executed)}, stable checkpoint ${num(slots.low)}, window to ${num(slots.high)}`,
-      ofReign: (leader, reign) => `of ${leader}, view ${reign}`,
+          : `executed up to ${num(slots.executed)}, stable checkpoint ${num(slots.low)}, high watermark ${num(slots.high)}`,
+      ofReign: (leader, reign) => `primary ${leader}, view ${reign}`,
       reign: (reign) => `view ${reign}`,
       ifSilent: (leader, time) =>
-        `If ${leader} does not get a request executed within ${time}, you ask for the next view.`,
-      ifNobody: (time) => `If it does not begin within ${time}, you ask for the one after it.`,
-      votesSoFar: (yes, needed) => `${yes} of the ${needed} view-changes that it takes to begin.`,
+        `If ${leader} gets no request executed within ${time}, you start a view change.`,
+      ifNobody: (time) => `If the view does not start within ${time}, you move to the next one.`,
+      votesSoFar: (yes, needed) => `${counted(yes, 'VIEW-CHANGE message')} so far. The quorum is ${needed}.`,
     },
   },
   paxos: {
-    note: 'number and colour: the ballot',
+    note: 'number and colour: ballot',
     columns: ['Node', 'Role', 'Ballot', 'Promised', 'Accepted', 'State'],
     record: 'Ballots',
-    leads: 'proposes',
-    staleLead: 'proposes too late',
+    leads: 'proposer',
+    staleLead: 'preempted proposer',
     crashLeader: 'Crash the proposer',
-    cutLeader: 'Cut the proposer off',
-    noLeader: 'Nobody proposes now.',
+    cutLeader: 'Isolate the proposer',
+    noLeader: 'No node is proposing.',
     waitsForLeader: '',
-    atVote: 'a proposer gets an answer',
+    atVote: 'a proposer receives a reply',
     reign: 'ballot',
     leader: 'proposer',
     indices: {},
-    legend: {
-      Prepare: 'prepare',
-      Promise: 'promise',
-      Accept: 'accept',
-      Accepted: 'accepted',
-      Refused: 'refused',
-      Chosen: 'chosen',
-      Ask: 'ask',
-    },
-    asks: (role, _, yes, needed) => `${role} · ${yes} of ${needed}`,
+    legend: { Prepare: 'Prepare', Promise: 'Promise', Accept: 'Accept', Accepted: 'Accepted', Refused: 'rejected', Chosen: 'Chosen', Ask: 'query' },
+    asks: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
     mine: {
-      lead: 'You propose a value',
+      lead: 'You are proposing a value',
       follow: 'You are an acceptor',
       asks: {
-        preparing: 'You ask for promises',
-        proposing: 'You propose a value',
+        preparing: 'You are in phase 1 (prepare)',
+        proposing: 'You are in phase 2 (accept)',
         proposer: 'You are a proposer',
-        learner: 'You learn what is chosen',
+        learner: 'You are a learner',
       },
       parts: {
-        acceptor: 'You accept what the newest ballot proposes. A value is chosen once most have accepted it.',
-        proposer: 'You can propose a value. Others accept it, or something older.',
-        learner: 'Others accept a value. You can ask for one, and hear which is chosen.',
+        acceptor: 'You accept a proposal unless you promised a higher ballot. A value is chosen once a quorum accepts it.',
+        proposer: 'You can propose a value. If phase 1 finds an accepted value, you must propose that one.',
+        learner: 'You don’t vote. You can submit a value, and you learn which one is chosen.',
       },
       record: 'My ballots',
       summary: () => '',
-      ofReign: (leader, reign) => `of ${leader}, ballot ${reign}`,
+      ofReign: (leader, reign) => `proposer ${leader}, ballot ${reign}`,
       reign: (reign) => (reign === 0 ? '' : `ballot ${reign}`),
-      ifNobody: (time) => `In ${time} you try again.`,
-      votesSoFar: (yes, needed) => `${yes} of the ${needed} answers you need.`,
+      ifNobody: (time) => `You retry in ${time}.`,
+      votesSoFar: (yes, needed) => `You have ${counted(yes, 'reply', 'replies')}. The quorum is ${needed}.`,
     },
   },
 };
 
-/** PBFT's sequence numbers, in English. */
+/** English text for the table of PBFT sequence numbers. */
 export const sequencesEn = {
-  bars: (quorum: number) => `prepares / commits, of ${quorum}`,
+  bars: (quorum: number) => `PREPAREs / COMMITs, quorum ${quorum}`,
   solid: 'solid: committed',
   executed: 'executed',
-  tentative: 'tentatively',
-  empty: 'No request yet.',
-  checkpoints: (low: number, high: number) => `stable checkpoint ${num(low)}, window to ${num(high)}`,
+  tentative: 'tentative',
+  empty: 'No requests yet.',
+  checkpoints: (low: number, high: number) => `stable checkpoint ${num(low)}, high watermark ${num(high)}`,
   checkpointHere: (low: number) => `low watermark: the checkpoint at ${num(low)} is stable`,
-  windowEnds: (high: number) => `high watermark: nothing above ${num(high)} is taken`,
+  windowEnds: (high: number) => `high watermark: sequence numbers above ${num(high)} are rejected`,
   isNull: 'null',
   stable: 'in the stable checkpoint',
   outside: 'above the high watermark',
   untold: 'proposed',
-  fold: (first: number, last: number) => `numbers ${num(first)} to ${num(last)} folded`,
+  fold: (first: number, last: number) => `sequence numbers ${num(first)} to ${num(last)} collapsed`,
   phases: {
     'batch-missing': 'batch missing',
     'pre-prepared': 'pre-prepared',
@@ -296,29 +262,25 @@ export const sequencesEn = {
     executed: 'executed',
   } as { readonly [phase: string]: string },
   cell: (sequence: number, phase: string, view: number, digest: string) =>
-    `number ${num(sequence)}: ${phase} in view ${num(view)}, ${digest}`,
-  nullRequest: 'the null request',
+    `sequence number ${num(sequence)}: ${phase} in view ${num(view)}, ${digest}`,
+  nullRequest: 'null request',
   counts: (prepares: number, commits: number, quorum: number) =>
-    `prepares ${prepares} / ${quorum}, commits ${commits} / ${quorum}`,
+    `PREPAREs ${prepares} / ${quorum}, COMMITs ${commits} / ${quorum}`,
   digest: (digest: string) => `digest ${digest}`,
-  /** PBFT's fields in the inspector, and what stands in some of them. */
+  /** Labels for PBFT's state fields in the inspector. `values` has labels for the values of some fields. */
   detail: {
     quorum: 'quorum',
     lowWatermark: 'stable checkpoint',
     highWatermark: 'high watermark',
-    stableDigest: 'its digest',
+    stableDigest: 'checkpoint digest',
     executed: 'executed up to',
     committed: 'committed up to',
     tentative: 'executed tentatively',
-    waiting: 'requests that wait',
-    viewTimer: 'waits for',
-    fetching: 'asks for the state at',
+    waiting: 'pending requests',
+    viewTimer: 'view timer waits for',
+    fetching: 'fetching state at',
   } as { readonly [field: string]: string },
   values: {
     viewTimer: { none: 'nothing', request: 'a request to be executed', 'new-view': 'the new view' },
   } as { readonly [field: string]: { readonly [value: string]: string } },
 };
-
-function counted(count: number, one: string, many: string): string {
-  return `${num(count)} ${count === 1 ? one : many}`;
-}

@@ -1,200 +1,195 @@
 import { and } from './names.en.js';
-import { num } from './sentence.js';
+import { num, plural } from './sentence.js';
 
-/** What came true. Names and words are marked already. */
+/**
+ * The outcome of a poll, which is used to explain the correct answer. Names and commands are already marked
+ * with `isolated`.
+ */
 export type Came = {
-  /** As it stands among the choices: the name of an answer, or a node's id, or a word. */
+  /** The correct choice: the key of a predefined answer, a node ID or a command. */
   readonly choice: string;
   readonly text: string;
-  /** The protocol's table of words. */
+  /** The protocol's key in `ProtocolWordsTable`. */
   readonly words: string;
-  /** Whoever might have come in its place, and lacked a word that it had; null for nobody. */
+  /**
+   * A node that could have won instead but was missing a command that the winner had, or null if there is
+   * none.
+   */
   readonly lacking: { readonly node: string; readonly word: string } | null;
 };
 
-/** How a topic is put to the class. `about`: names and words, marked already. */
+/**
+ * The text of one poll topic. `about` holds the names and commands that the poll refers to, already marked
+ * with `isolated`.
+ */
 export type TopicWords = {
   readonly before: (about: readonly string[]) => string;
   readonly ask: (about: readonly string[]) => string;
-  /** What can be seen that helps, by the protocol's table of words. */
+  /** Returns a hint about what to look at on screen, given the protocol's key in `ProtocolWordsTable`. */
   readonly hint?: (words: string) => string;
   readonly choices: { readonly [choice: string]: string };
-  /** Why it came so. */
+  /** Explains the outcome once the answer is revealed. */
   readonly why: (came: Came) => string;
 };
 
 const patient: ReadonlySet<string> = new Set(['raft', 'multi-paxos']);
 
-/** Why that one leads. */
+/** Explains why a node became the leader, or why no node did. */
 function whyLeads({ choice, text, words, lacking }: Came): string {
-  if (choice === 'nobody') return 'Too few are up to agree on anybody.';
-  if (words === 'pbft') return `It was ${text}’s turn.`;
-  if (words === 'multi-paxos') return `A majority promised to follow ${text}.`;
-  if (lacking !== null) return `${lacking.node} lacked ${lacking.word}.`;
-  return words === 'zab' ? `Nobody knew more than ${text}.` : `A majority voted for ${text}.`;
+  if (choice === 'nobody') return 'Too few nodes are up to form a quorum.';
+  if (words === 'pbft') return `Each view change rotates the primary, and ${text} was next.`;
+  if (words === 'multi-paxos') return `${text} got promises from a quorum in phase 1.`;
+  if (lacking !== null) return `${lacking.node}’s log was behind: it lacked ${lacking.word}.`;
+  return words === 'zab' ? `No voter had a newer zxid than ${text}.` : `${text} timed out, became a candidate and won a quorum of votes.`;
 }
 
-/** Questions to the class, in English. */
+/** English text for polls, which ask the class to predict what the cluster will do. */
 export const questionsEn = {
   topics: {
     'warm-up': {
       before: () => 'While we wait:',
-      ask: () => 'Which word is on the wall?',
+      ask: () => 'Which word is on the projector?',
       choices: {},
       why: () => '',
     },
     'who-leads': {
       before: ([node]) => `The leader, ${node}, has crashed.`,
-      ask: () => 'Who leads next?',
-      hint: (words) => (patient.has(words) ? 'Whose dark ring runs out first asks first to lead.' : ''),
-      choices: { nobody: 'nobody' },
+      ask: () => 'Who is the next leader?',
+      hint: (words) => (patient.has(words) ? 'The ring is the election timeout. The first node to time out tries to become leader.' : ''),
+      choices: { nobody: 'no leader' },
       why: whyLeads,
     },
     'who-wins': {
-      before: () => 'More than one asks for your votes in this term.',
-      ask: () => 'Who wins?',
-      choices: { nobody: 'nobody this time' },
+      before: () => 'Several candidates are requesting votes in the same term.',
+      ask: () => 'Who wins the election?',
+      choices: { nobody: 'no winner' },
       why: ({ choice, text }) =>
-        choice === 'nobody' ? 'No candidate won a majority in that term.' : `A majority voted for ${text}.`,
+        choice === 'nobody' ? 'No candidate reached a quorum in that term.' : `${text} won a quorum of votes.`,
     },
     'who-lies': {
-      before: ([node, one, other]) => `${one} and ${other} say that ${node} told them different things.`,
-      ask: () => 'Who lies?',
-      choices: { 'one-of-them': 'one of those two', 'nobody-knows': 'nobody can know' },
+      before: ([node, one, other]) => `${one} and ${other} claim that ${node} sent them conflicting messages.`,
+      ask: () => 'Who is Byzantine?',
+      choices: { 'one-of-them': 'one of the accusers', 'nobody-knows': 'impossible to tell' },
       why: ({ choice, text }) =>
-        choice === 'nobody-knows'
-          ? 'There is no proof: it is word against word.'
-          : `${text} has signed both.`,
+        choice === 'nobody-knows' ? 'Without signed evidence, either side could be lying.' : `${text} signed both messages.`,
     },
     'same-for-all': {
-      before: ([count]) => `${count} of them conspire in secret. Two more words are said.`,
-      ask: () => 'Will the honest ones have the same?',
-      choices: { yes: 'yes', no: 'no', neither: 'they get neither' },
+      before: ([count]) => `${count} Byzantine replicas are secretly colluding. Two more commands are submitted.`,
+      ask: () => 'Will the correct replicas agree?',
+      choices: { yes: 'yes', no: 'no', neither: 'neither commits' },
       why: ({ choice }) =>
-        choice === 'no'
-          ? 'With the liars, each half had enough to agree.'
-          : 'The colluders did not get conflicting requests committed.',
+        choice === 'no' ? 'More than f were Byzantine, so two quorums overlapped only in colluders.' : 'The colluders did not get conflicting requests committed.',
     },
     'is-next-decided': {
-      before: () => 'One has fallen silent in secret.',
-      ask: () => 'Is the next word decided?',
-      choices: { yes: 'yes', 'new-leader': 'yes, after a new leader', no: 'no' },
+      before: () => 'One Byzantine replica has secretly gone silent.',
+      ask: () => 'Will the next command commit?',
+      choices: { yes: 'yes', 'new-leader': 'yes, after a view change', no: 'no' },
       why: ({ choice }) =>
-        choice === 'yes'
-          ? 'The others were enough.'
-          : choice === 'no'
-            ? 'Too few are left to agree.'
-            : 'The silent one led, and the others lost patience.',
+        choice === 'yes' ? 'The other replicas still formed a quorum.' : choice === 'no' ? 'Too few replicas are left for a quorum.' : 'The request timed out, so a view change replaced the primary.',
     },
     'whose-word': {
-      before: () => 'Two believe to lead, and each has a word.',
-      ask: () => 'Which word is decided first?',
+      before: () => 'Two nodes act as leader, and each has an uncommitted command.',
+      ask: () => 'Which command commits first?',
       choices: {},
-      why: () => 'A majority had written it.',
+      why: () => 'Its leader replicated it to a quorum.',
     },
     'what-is-read': {
       before: ([node, path, newer]) =>
-        `The others changed ${path} to ${newer}. ${node} is cut off, with a slow clock and a lease to answer alone.`,
+        `The others changed ${path} to ${newer}. ${node} is partitioned, with a slow clock and a lease for local reads.`,
       ask: ([node]) => `What does ${node} read?`,
-      choices: { 'no-answer': 'no answer' },
+      choices: { 'no-answer': 'no reply' },
       why: ({ choice }) =>
-        choice === 'no-answer'
-          ? 'Its lease had ended, and it reached nobody to ask.'
-          : 'By its slow clock the lease still lasts, so it asked nobody.',
+        choice === 'no-answer' ? 'Its lease had expired, and it could not reach a quorum.' : 'A stale read: by its slow clock, the lease had not expired.',
     },
     'is-struck': {
       before: ([node, word]) =>
-        `${node} has written down ${word}. The others went on without it. Next, all are connected again.`,
-      ask: ([node, word]) => `What happens to ${word} at ${node}?`,
-      choices: { stays: 'it stays', struck: 'it is struck out', both: 'both stay' },
+        `${word} is in ${node}’s log. The other partition continued without it. Now the network heals.`,
+      ask: ([node, word]) => `What happens to ${word} in ${node}’s log?`,
+      choices: { stays: 'it stays', struck: 'it is overwritten', both: 'both stay' },
       why: () => 'That entry was uncommitted, so the new leader overwrote it.',
     },
     'is-lost': {
-      before: ([, word]) => `${word} was struck out.`,
+      before: ([, word]) => `${word} was overwritten.`,
       ask: ([, word]) => `Is ${word} lost?`,
-      choices: { lost: 'yes', behind: 'no, it comes later', 'old-place': 'no, it takes its old place' },
+      choices: { lost: 'yes', behind: 'no, it gets a later index', 'old-place': 'no, it gets its old index' },
       why: ({ choice }) =>
         choice === 'lost'
           ? 'No retry by its client was committed.'
           : 'The client got no reply, so it retried.',
     },
     'when-decided': {
-      before: ([, word]) => `${word} is written, and too few are up.`,
-      ask: () => 'When is it decided?',
-      choices: { now: 'at once', 'when-back': 'when somebody comes back', never: 'never' },
+      before: ([, word]) => `${word} is in the log, but too few nodes are up.`,
+      ask: () => 'When does it commit?',
+      choices: { now: 'immediately', 'when-back': 'when a node restarts', never: 'never' },
       why: ({ choice }) =>
         ({
-          now: 'Those who were up were enough.',
-          'when-back': 'Now enough are up.',
+          now: 'The running nodes formed a quorum.',
+          'when-back': 'A quorum is up again.',
           never: 'A quorum is up again, but it has not committed that entry.',
         })[choice] ?? '',
     },
     'what-is-left': {
-      before: ([node]) => `${node} has crashed, and has missed something since.`,
-      ask: ([node]) => `${node} comes back. What is in the log there at once?`,
-      choices: { nothing: 'nothing', 'until-then': 'all up to the crash', everything: 'everything' },
-      why: () => 'It was on disk. The rest comes from the others.',
+      before: ([node]) => `${node} crashed and has missed some entries since.`,
+      ask: ([node]) => `What is in ${node}’s log right after it restarts?`,
+      choices: { nothing: 'nothing', 'until-then': 'entries up to the crash', everything: 'everything' },
+      why: () => 'Those entries were on its disk. It gets the rest from the other nodes.',
     },
     'which-value': {
       before: ([value, node, wishing, wanted]) =>
-        `${node} has accepted ${value}. Now ${wishing} wants ${wanted}.`,
-      ask: () => 'What is chosen?',
-      hint: () => 'Just as many are up as it takes.',
-      choices: { nothing: 'nothing' },
+        `${node} has accepted ${value}. Now ${wishing} wants to propose ${wanted}.`,
+      ask: () => 'Which value is chosen?',
+      hint: () => 'Exactly a quorum of acceptors is up.',
+      choices: { nothing: 'none' },
       why: ({ choice, text }) =>
-        choice === 'nothing'
-          ? 'Too few were up.'
-          : `All who are up had to be asked. Whoever hears of ${text} has to go on with it.`,
+        choice === 'nothing' ? 'Too few acceptors were up for a quorum.' : `Phase 1 needed every running acceptor. A proposer that learns of ${text} must propose it.`,
     },
     'will-hear': {
-      before: ([by, text]) => `${by} said ${text}, and crashed before all had it.`,
-      ask: ([, text, node]) => `Will ${node} ever hear ${text}?`,
-      choices: { yes: 'yes', no: 'no', 'if-back': 'if the sender returns' },
+      before: ([by, text]) => `${by} broadcast ${text} and crashed before it reached every node.`,
+      ask: ([, text, node]) => `Will ${node} ever deliver ${text}?`,
+      choices: { yes: 'yes', no: 'no', 'if-back': 'if the sender restarts' },
       why: ({ choice }) =>
         ({
-          yes: 'Those who had it passed it on.',
-          no: 'Nobody else passes it on, and the sender has forgotten it.',
+          yes: 'The nodes that had delivered it relayed it.',
+          no: 'No other node relays it, and the sender lost it in the crash.',
           'if-back': 'It was still on the sender’s disk.',
         })[choice] ?? '',
     },
   } as { readonly [topic: string]: TopicWords },
-  askClass: (question: string) => `Ask the class: ${question}`,
+  askClass: (question: string) => `Poll: ${question}`,
   ownQuestion: 'Your question',
-  ownChoice: (letter: string) => `Answer ${letter}`,
-  ownMore: 'One more answer',
-  ownMissing: 'Write a question and at least two answers.',
-  put: 'Ask the class',
-  answered: (answered: number, asked: number) => `${num(answered)} of ${num(asked)} have answered`,
-  haveAnswered: 'have answered',
+  ownChoice: (letter: string) => `Option ${letter}`,
+  ownMore: 'Add option',
+  ownMissing: 'Enter a question and at least two options.',
+  put: 'Start poll',
+  answered: (answered: number, asked: number) => `${num(answered)} of ${num(asked)} answered`,
+  haveAnswered: 'answered',
   lacks: (word: string) => `lacks “${word}”`,
   crashed: 'crashed',
   you: (name: string) => `${name} (you)`,
   stillSending:
     'Your answer has not arrived yet. Keep this tab open; it will be sent when the connection is back.',
-  canChange: 'You can change it until the question closes. No points: say what you think.',
+  canChange: 'You can change your answer until the poll closes. It is not graded.',
   talkNow: 'Convince your neighbour. You can still change your answer.',
-  talk: 'Let them talk',
-  talkTitle: 'Keeps the first answers. Everybody may change theirs.',
-  goOn: 'Go on, and see',
+  talk: 'Discuss',
+  talkTitle: 'Records the first answers, then lets students change theirs.',
+  goOn: 'Resume and reveal',
   asleep: (names: readonly string[]) =>
-    names.length === 1
-      ? `${and(names)}’s tab sleeps. Wait, or go on without it.`
-      : `The tabs of ${and(names)} sleep. Wait, or go on without them.`,
+    `${plural(names.length, 'Tab')} asleep: ${and(names)}. Wait, or resume anyway.`,
   close: 'Close',
   over: 'Done',
-  takeAway: 'Close the question',
-  showAnswers: 'Show the answers',
-  hideAnswers: 'Hide the answers',
-  lookUp: 'Look up.',
-  youSaid: (choice: string) => `You say: ${choice}`,
-  youSaidNothing: 'You have not answered. Look all the same.',
-  isRight: 'You were right.',
-  isWrong: 'It turned out differently.',
-  answer: 'The answer',
-  yours: 'You said',
-  noneIsRight: 'Nobody’s answer is right or wrong. Talk about it.',
-  isVoid: 'Something else has happened meanwhile: this question doesn’t count.',
-  told: (last: number, of: number) => `${num(last)} of ${num(of)} answers were right.`,
-  toldFirst: (first: number) => `Before you talked: ${num(first)}.`,
+  takeAway: 'Close poll',
+  showAnswers: 'Show answers',
+  hideAnswers: 'Hide answers',
+  lookUp: 'Watch the projector.',
+  youSaid: (choice: string) => `Your answer: ${choice}`,
+  youSaidNothing: 'You did not answer, but watch what happens.',
+  isRight: 'Correct.',
+  isWrong: 'Not this time.',
+  answer: 'Correct answer',
+  yours: 'Your answer',
+  noneIsRight: 'There is no right or wrong answer. Discuss it.',
+  isVoid: 'The situation changed in the meantime, so this poll doesn’t count.',
+  told: (last: number, of: number) => `${num(last)} of ${num(of)} answered correctly.`,
+  toldFirst: (first: number) => `Before the discussion: ${num(first)}.`,
   back: 'Back to my node',
 };

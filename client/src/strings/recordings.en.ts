@@ -1,53 +1,52 @@
 import type { Unreadable } from '../recordings/index.js';
+import { counted } from './sentence.js';
 
-/** Runs that are over, and opened again from an address or a file; in English. */
+/** English text for saving a run and for replaying one from a link or a file. */
 export const recordingsEn = {
-  title: 'A run that is over',
-  about: 'Open what was saved from a Stage, or a scenario. Nothing leaves this computer.',
-  open: 'Open a saved run',
+  title: 'Recording',
+  about: 'Open a recording or a scenario file. Nothing is uploaded.',
+  open: 'Open a recording',
   choose: 'Open a file',
   drop: 'Or drop it anywhere on this page.',
   another: 'Open another',
-  plays: 'The run is played again…',
-  broken: (rule: string) => `${rule} is broken`,
-  unexpected: 'It came otherwise than expected',
-  showBroken: 'Show when',
-  replayBroken: 'What led to it, slowly',
-  whole: 'That is about the whole run, not about one moment.',
+  plays: 'Replaying the run…',
+  broken: (rule: string) => `Invariant violated: ${rule}`,
+  unexpected: 'The outcome was not as expected',
+  showBroken: 'Jump to it',
+  replayBroken: 'Replay slowly',
+  whole: 'This concerns the whole run, not a single event.',
   unreported:
-    'Only someone who sees every step can tell. By what the nodes themselves report, all rules hold.',
-  toEnd: 'To the end',
-  end: 'The end',
-  toLab: 'To the lab',
+    'Only the simulator, which sees every step, can detect this. In the nodes’ own reports, all invariants hold.',
+  toEnd: 'Skip to end',
+  end: 'End',
+  toLab: 'Playground',
   otherCode: (written: string, here: string) =>
-    written === here
-      ? 'This address was written by other code than this page has, and led to another run. Run the simulator again, and open the address that it prints then.'
-      : `This address was written by version ${written}. This page has version ${here}, in which the seed gives another run. Open it in the version that wrote it.`,
+    written === here ? 'This link was made by a different build and gives a different run here. Run the simulator again and open the new link.' : `This link was made by version ${written}. In this version (${here}), the seed gives a different run. Open it in version ${written}.`,
   save: 'Save this run',
-  saveRun: 'To open it again',
-  saveRunTitle: 'A file with the names and words of this run. The solo lab’s page opens it.',
-  saveLog: 'For ShiViz',
-  saveLogTitle: 'A log with vector clocks. ShiViz draws what happened before what.',
+  saveRun: 'Save recording',
+  saveRunTitle: 'Saves a file that includes this run’s names and commands. Open it in the playground.',
+  saveLog: 'Export for ShiViz',
+  saveLogTitle: 'Saves a log with vector clocks, from which ShiViz draws the happens-before relation.',
   otherVersion: (written: string, here: string) =>
-    `This address was written by version ${written}. This page has version ${here}, in which the scenario may go otherwise: open it in the version that wrote it.`,
-  noMessages: 'No messages are in it: slow the lab down first, then they are kept.',
+    `This link was made by version ${written}. The scenario may run differently in this version (${here}), so open it in version ${written}.`,
+  noMessages: 'No messages were recorded. Lower the speed to record them.',
   cannotPlay: (why: string) =>
-    `This address can’t be played: ${why}. Run the simulator again, and open the address that it prints.`,
-  noScenario: (why: string) => `This file is neither a saved run nor a scenario that can be played: ${why}`,
+    `This link can’t be replayed: ${why}. Run the simulator again and open the new link.`,
+  noScenario: (why: string) => `This file is neither a recording nor a valid scenario: ${why}`,
   unreadable: (problem: Unreadable): string => {
     switch (problem.is) {
       case 'too-large':
-        return 'This file is too large to be a run that was saved here. Open another one.';
+        return 'This file is too large to be a recording. Choose another file.';
       case 'no-recording':
-        return 'The first line is not that of a saved run. Open a file that was saved from a Stage, or a scenario.';
+        return 'This file has no recording header. Open a recording or a scenario file.';
       case 'web-page':
         return 'This file is a web page, not a recording. Offline copies and homework files from older versions work on their own: open the file directly in a browser.';
       case 'newer':
-        return `This file was saved by version ${problem.version}, which tells more than this page understands. Open it in that version.`;
+        return `This file was saved by version ${problem.version}, whose format this page can’t read. Open it in that version.`;
       case 'bad-line':
-        return `Line ${problem.line} can’t be read: ${problem.why}. Take that line out, or save the run again.`;
+        return `Line ${problem.line} can’t be read: ${problem.why}. Delete that line, or save the run again.`;
     }
   },
   passedOver: (lines: number, version: string) =>
-    `This run was saved by version ${version}. ${lines === 1 ? 'One line' : `${lines} lines`} of it are new to this page, and left out: open it in that version to see all.`,
+    `This run was saved by version ${version}. This page skipped ${counted(lines, 'line')} that it can’t read. Open the file in that version to see everything.`,
 };

@@ -1,17 +1,20 @@
-/** What host and co-hosts set for the whole room, in English. */
+/**
+ * English text for the room settings that the host and co-hosts control: permissions, preset words and ending
+ * the room.
+ */
 export const rulesEn = {
   studentsMay: 'Students may',
   students: {
-    nothing: 'touch no node',
-    'own-node': 'crash their own node, and under PBFT have it lie',
+    nothing: 'not control any node',
+    'own-node': 'crash their own node, or make it Byzantine in PBFT',
     everything: 'do everything',
   },
-  setWords: 'Words to say…',
-  wordsAbout: 'What about',
-  wordsReady: 'Ready words, with commas between them',
-  wordsTyping: 'Everybody may write others',
+  setWords: 'Preset words…',
+  wordsAbout: 'Topic',
+  wordsReady: 'Words, separated by commas',
+  wordsTyping: 'Students may type their own',
   end: 'End the room…',
-  endSure: 'This closes the room for everybody. It can’t be undone.',
-  endYes: 'End it for good',
-  endNo: 'Keep it',
+  endSure: 'This closes the room for everyone and can’t be undone.',
+  endYes: 'End room',
+  endNo: 'Cancel',
 };

@@ -3,7 +3,10 @@ import { en, type Strings } from './en.js';
 import { korean } from './language.js';
 import { type RunStrings, runEn } from './run.en.js';
 
-/** `strings`, and what only the screens of a run say. Nothing else reads it, or it would be loaded to join a room. */
+/**
+ * The common UI text plus the text for the screens of a run. Import it only from those screens, so that it
+ * stays out of the bundle that is needed to join a room.
+ */
 export const runStrings = computed<Strings & RunStrings>(() =>
   korean.value === null ? { ...en, ...runEn } : { ...korean.value.ko, ...korean.value.runKo },
 );

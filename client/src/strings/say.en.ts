@@ -1,35 +1,40 @@
-/** Words by one press, what became of them, and each one's part, in English. Names and words come marked already. */
+/**
+ * English text for submitting a preset or typed command and for reporting its outcome. Names and commands in
+ * the arguments are already marked with `isolated`.
+ */
 export const sayEn = {
-  own: 'a word of yours',
-  at: (name: string) => `Say it at ${name}`,
-  typed: 'Type it yourself',
-  hint: 'Press a word, and see what becomes of it.',
-  waits: (word: string) => `Your ${word} waits.`,
+  own: 'your own word',
+  at: (name: string) => `Submit via ${name}`,
+  typed: 'Type a command',
+  hint: 'Choose a word to submit it to the cluster.',
+  waits: (word: string) => `Your ${word} is pending.`,
   waitsWhy: {
-    paused: 'The lab is paused.',
-    'no-majority': 'Too few are up to decide anything.',
-    'no-leader': 'It can be decided once somebody leads.',
+    paused: 'The cluster is paused.',
+    'no-majority': 'Too few nodes are up to form a quorum.',
+    'no-leader': 'It can commit once there is a leader.',
   },
-  nobodyLeads: 'Nobody leads now. Your words wait until somebody does.',
-  answerComes: 'It is decided, but the answer has not come yet.',
-  noAnswer: (needed: number, of: number) => `No answer yet. It takes ${needed} of ${of} to decide it.`,
-  decided: (word: string) => `Your ${word} is decided.`,
-  chosenWhy: 'Nothing else can be chosen any more.',
-  said: (word: string) => `You have said ${word}.`,
-  failed: (word: string) => `Nobody knows what became of your ${word}.`,
-  lastWords: 'Everybody’s last word',
+  nobodyLeads: 'There is no leader. Your commands wait until there is one.',
+  answerComes: 'It is committed, but the reply has not arrived yet.',
+  noAnswer: (needed: number, of: number) => `No reply yet. Committing needs a quorum: ${needed} of ${of}.`,
+  decided: (word: string) => `Your ${word} is committed.`,
+  chosenWhy: 'No other value can be chosen now.',
+  said: (word: string) => `You broadcast ${word}.`,
+  failed: (word: string) => `The outcome of your ${word} is unknown.`,
+  lastWords: 'Latest choices',
   nothing: 'nothing yet',
   hide: 'Hide this word',
-  show: 'Show it again',
+  show: 'Unhide',
   hidden: 'Hidden on every screen',
-  toldBy: (name: string) => `as ${name} knows it`,
-  /** For a tab without a vote, where a cut has parted those who vote; `leader` is null where nobody leads on its side. */
+  toldBy: (name: string) => `according to ${name}`,
+  /**
+   * Describes the network partition that a client is in. `leader` is null if that partition has no leader.
+   */
   side: (leader: string | null, up: number, of: number, decides: boolean) =>
-    `You are on ${leader === null ? 'a side without a leader' : `${leader}’s side`}: ${up} of ${of}.${decides ? '' : ' Your words wait.'}`,
-  /** What a broadcast promises, by its protocol. */
+    `You are in ${leader === null ? 'a partition with no leader' : `${leader}’s partition`}: ${up} of ${of} nodes.${decides ? '' : ' Without a quorum, your commands can’t commit.'}`,
+  /** The delivery guarantee of each broadcast protocol. */
   promises: {
-    'best-effort': 'You tell each node yourself. If you crash before you are through, some never hear it.',
-    reliable: 'If one node that stays has it, all that stay get it.',
-    gossip: 'Neighbours hand it on until everybody who stays has it.',
+    'best-effort': 'Your node sends it to each node directly. If it crashes midway, some never deliver it.',
+    reliable: 'If one correct node delivers it, all correct nodes do.',
+    gossip: 'Neighbours relay it by gossip until all correct nodes deliver it.',
   } as { readonly [protocol: string]: string },
 };

@@ -1,41 +1,47 @@
-/** Data of a note or an event, as the trace carries it. */
+/** The fields of a protocol note or trace event, by name. */
 export type Data = { readonly [key: string]: string | number | boolean | null };
 
-/** The name to show for a node's id. */
+/** Returns the display name for a node ID. */
 export type NameOf = (node: string) => string;
 
-/** `me` and what `name` answers are names already; `data` is the note's own. */
+/**
+ * Turns a protocol note into a sentence. `me` is the display name of the node that emitted the note, `data`
+ * holds the note's fields, and `name` converts the node IDs in them to display names.
+ */
 export type NoteSentence = (me: string, data: Data, name: NameOf) => string;
 export type Notes = { readonly [code: string]: NoteSentence };
 
-// Made once: making one takes longer than drawing a panel.
+// Shared, because constructing a formatter takes longer than rendering a panel.
 const format = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
 
-/** A number with separators. */
+/** Formats a number as an integer with thousands separators. */
 export function num(n: number): string {
   return format.format(n);
 }
 
-/** A field as text; a dash where there is none. */
+/** Formats a field of a note as text. Returns a dash if the field is missing. */
 export function text(data: Data, key: string): string {
   const value = data[key];
   if (value === undefined || value === null) return '–';
   return typeof value === 'number' ? num(value) : String(value);
 }
 
-/** The name of the node in a field; a dash where there is none. */
+/** Returns the display name of the node whose ID is in the field `key`, or a dash if the field is missing. */
 export function whom(data: Data, key: string, name: NameOf): string {
   const value = data[key];
   return typeof value === 'string' ? name(value) : '–';
 }
 
-/** The words for a note's reason, or the reason itself where there are none. */
+/** Looks up the text for a note's `reason` code. Returns the code itself if the table has no entry for it. */
 export function reason(words: { readonly [reason: string]: string }, data: Data): string {
   const code = text(data, 'reason');
   return words[code] ?? code;
 }
 
-/** The same of a refusal, whose words may name whom it is about. */
+/**
+ * Looks up the text for a rejection's `reason` code and inserts the name of the rejected node (the field
+ * `to`). Returns the code itself if the table has no entry for it.
+ */
 export function refusal(
   words: { readonly [reason: string]: (to: string) => string },
   data: Data,
@@ -45,7 +51,10 @@ export function refusal(
   return words[code]?.(whom(data, 'to', name)) ?? code;
 }
 
-/** Two numeric fields, put into words by `words`. */
+/**
+ * Formats the range between the numeric fields `first` and `last` with the given function. Returns a dash if
+ * `last` is missing.
+ */
 export function list(
   data: Data,
   first: string,
@@ -57,23 +66,27 @@ export function list(
   return typeof from === 'number' && typeof to === 'number' ? words(from, to) : '–';
 }
 
-/** Unicode's isolates stand around a node's name: right for mixed scripts, and the view sets what is between in bold. */
+/**
+ * Unicode bidirectional isolates (FSI and PDI), which enclose a node's name in a sentence. They keep mixed
+ * scripts in the correct order, and the view renders the enclosed text in bold.
+ */
 const isolateStart = '\u2068';
 const isolateEnd = '\u2069';
 
+/** Marks a node name in a sentence by enclosing it in Unicode isolates, so that the view can highlight it. */
 export function isolated(name: string): string {
-  // One in the name itself would end it there.
+  // An isolate character inside the name would end the marked range early.
   return `${isolateStart}${name.replace(/[\u2068\u2069]/g, '')}${isolateEnd}`;
 }
 
-/** What somebody wrote stands in two of them. */
+/** Marks user-written text by enclosing it in two pairs of Unicode isolates. Node names have one pair. */
 export function quoted(words: string): string {
   return `${isolateStart}${isolated(words)}${isolateEnd}`;
 }
 
 export type Piece = { readonly text: string; readonly look: 'plain' | 'name' | 'quote' };
 
-/** A sentence in pieces, names and words that somebody wrote apart from the rest. */
+/** Splits a sentence at its Unicode isolates into plain text, node names and user-written text. */
 export function pieces(sentence: string): readonly Piece[] {
   const looks = ['plain', 'name', 'quote'] as const;
   let depth = 0;
@@ -85,14 +98,27 @@ export function pieces(sentence: string): readonly Piece[] {
   });
 }
 
-/** The names of the nodes in a field that lists their ids with spaces between. */
+/** Returns the display names for a field that contains space-separated node IDs. */
 export function namesIn(data: Data, key: string, name: NameOf): readonly string[] {
   const value = data[key];
   return typeof value === 'string' && value !== '' ? value.split(' ').map(name) : [];
 }
 
-/** The speakers: `me`, or all whom one sentence is about. */
+/**
+ * Returns the names of the nodes that emitted a note: all of them if identical notes from several nodes were
+ * merged, otherwise only `me`.
+ */
 export function sayers(me: string, d: Data, name: NameOf): readonly string[] {
   const names = namesIn(d, 'nodes', name);
   return names.length > 1 ? names : [me];
+}
+
+/** Returns the English word form that agrees with `count`: `plural(1, 'has', 'have')` is `has`. */
+export function plural(count: number, one: string, many = `${one}s`): string {
+  return count === 1 ? one : many;
+}
+
+/** Formats a count with its English noun: `1 hop`, `2 hops`. Pass `many` for an irregular plural. */
+export function counted(count: number, one: string, many?: string): string {
+  return `${num(count)} ${plural(count, one, many)}`;
 }

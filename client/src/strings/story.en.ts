@@ -1,137 +1,135 @@
 import { and } from './names.en.js';
-import { num } from './sentence.js';
+import { counted, num, plural } from './sentence.js';
 
-/** Two at most by their names. */
+/** Lists up to two names. A longer list becomes a count. */
 function few(names: readonly string[]): string {
-  return names.length > 2 ? num(names.length) : names.join(', ');
+  return names.length > 2 ? `${num(names.length)} nodes` : names.join(', ');
 }
 
-/** The one sentence above the Stage, and why it is so, in English. Names and words come marked already. */
+/**
+ * English text for the narration of a replicated log: headlines, their explanations and the timeline. Names
+ * and commands in the arguments are already marked with `isolated` or `quoted`.
+ */
 export const storyEn = {
-  title: 'The story',
-  time: 'Time',
+  title: 'Narration',
+  time: 'Timeline',
   soFar: 'What has happened so far',
   gotIt: 'Got it',
-  history: 'History',
-  decidedSoFar: 'Decided so far',
-  allWillRead: (count: number) => `${num(count)} ${count === 1 ? 'command' : 'commands'}`,
+  history: 'Replicated log',
+  decidedSoFar: 'Committed so far',
+  allWillRead: (count: number) => counted(count, 'command'),
   nothingDecided: 'Nothing yet.',
-  /** What has become of a branch of the history, and who has it. */
-  stillWaits: 'waits',
-  waitHere: (count: number) => (count === 1 ? '1 entry waits' : `${num(count)} entries wait`),
-  isDecided: 'decided',
-  goesOn: 'goes on',
-  at: (names: readonly string[]) => (names.length === 0 ? '' : `at ${names.join(', ')}`),
-  onDisk: (names: readonly string[]) => `on disk at ${names.join(', ')}`,
-  soon: (names: readonly string[]) => `${names.join(', ')}: soon`,
+  /** Labels for a branch of the replicated log: its status and the nodes that store it. */
+  stillWaits: 'uncommitted',
+  waitHere: (count: number) => `${num(count)} uncommitted`,
+  isDecided: 'committed',
+  goesOn: 'continues',
+  at: (names: readonly string[]) => (names.length === 0 ? '' : `on ${names.join(', ')}`),
+  onDisk: (names: readonly string[]) => `on disk only: ${names.join(', ')}`,
+  soon: (names: readonly string[]) => `catching up: ${names.join(', ')}`,
   wordless: (count: number) =>
-    count === 1 ? '1 entry without words' : `${num(count)} entries without words`,
-  areHere: (count: number) => (count === 1 ? '1 is here' : `${num(count)} are here`),
-  nothingWritten: 'Nobody has written anything yet.',
+    `${counted(count, 'internal entry', 'internal entries')}, such as for elections or sessions`,
+  areHere: (count: number) => `${num(count)} joined`,
+  nothingWritten: 'The log has no commands yet.',
   noCommands: 'No commands to show. Elections and client sessions also add log entries.',
   now: 'now',
-  past: 'before',
-  goOn: 'Go on',
-  wallPast: 'The wall shows what was before.',
-  earlier: (count: number) => `${num(count)} earlier ${count === 1 ? 'moment' : 'moments'}`,
+  past: 'past',
+  goOn: 'Resume',
+  wallPast: 'The projector is showing the past.',
+  earlier: (count: number) => counted(count, 'earlier event'),
   later: (count: number) => `${num(count)} later`,
   before: 'Back',
   nothingBefore: 'Nothing has happened yet.',
-  isNow: 'This is now.',
+  isNow: 'You are viewing the present.',
   slowly: 'Replay slowly',
-  /** On the line of moments, as short as it goes. */
+  /** Short labels for timeline events. */
   moments: {
     leads: (node: string) => `${node} leads`,
     crashed: (names: readonly string[]) => `${few(names)} crashed`,
-    back: (node: string) => `${node} is back`,
-    words: (count: number) => `${num(count)} words`,
-    struck: (word: string) => `${word} struck`,
-    twoStories: 'two stories',
-    away: (names: readonly string[]) => `${few(names)} cut off`,
-    parts: (count: number) => `cut into ${count} parts`,
+    back: (node: string) => `${node} restarted`,
+    words: (count: number) => counted(count, 'command'),
+    struck: (word: string) => `${word} overwritten`,
+    twoStories: 'equivocation',
+    away: (names: readonly string[]) => `partition: ${few(names)}`,
+    parts: (count: number) => `${count} partitions`,
     link: (from: string, to: string, isBoth: boolean) => `${from} ${isBoth ? '↔' : '→'} ${to} cut`,
-    links: 'some links cut',
-    connected: 'all connected again',
+    links: 'links cut',
+    connected: 'network healed',
   },
-  /** What cuts have made of the nodes. */
+  /** Headlines for network partitions and cut links. */
   cut: {
-    away: (names: readonly string[]) => `${and(names)} ${names.length === 1 ? 'is' : 'are'} cut off.`,
-    awayWhy: 'Nothing gets through to the others, nor back.',
-    parts: (count: number) => `The nodes are cut into ${count} parts.`,
-    partsWhy: 'Nothing gets through from one part to another.',
-    oneWay: (from: string, to: string) => `${to} can’t hear ${from}.`,
-    oneWayWhy: (from: string, to: string) => `${from} still hears ${to}: the link is cut one way only.`,
-    link: (from: string, to: string) => `${from} and ${to} can’t hear each other.`,
-    linkWhy: 'All others still reach both.',
+    away: (names: readonly string[]) => `Network partition: ${and(names)} ${plural(names.length, 'is', 'are')} isolated.`,
+    awayWhy: 'No messages cross the partition in either direction.',
+    parts: (count: number) => `The network has ${count} partitions.`,
+    partsWhy: 'No messages get from one partition to another.',
+    oneWay: (from: string, to: string) => `${from} can’t reach ${to}.`,
+    oneWayWhy: (from: string, to: string) => `${to} can still reach ${from}: the link is cut in one direction only.`,
+    link: (from: string, to: string) => `The link between ${from} and ${to} is cut.`,
+    linkWhy: 'All other nodes can still reach both.',
     links: 'Some links are cut.',
-    linksWhy: 'Nobody is cut off from everybody.',
+    linksWhy: 'Some nodes can’t reach each other directly, but no node is isolated.',
   },
-  leads: (node: string) => `${node} leads.`,
-  /** By the protocol's table of words; `votes` counts only the votes that have been reported so far. */
+  leads: (node: string) => `${node} is the leader.`,
+  /** Explains how a node became leader, by protocol. `votes` counts only the votes reported so far. */
   leadsWhy: {
     raft: (node: string, reign: number, votes: number, of: number) =>
-      2 * votes > of
-        ? `${votes} of ${of} voted for ${node}. This is term ${num(reign)}.`
-        : `${node} won the election for term ${num(reign)}.`,
+      `${node} won term ${num(reign)}${2 * votes > of ? ` with ${votes} of ${of} votes` : ''} and now sends heartbeats.`,
     'multi-paxos': (_: string, reign: number) =>
-      `A majority has promised to heed no older ballot than ${num(reign)}.`,
-    zab: (_: string, reign: number) => `Nobody knew more. This is epoch ${num(reign)}.`,
-    pbft: (node: string, reign: number) => `It is ${node}’s turn: primary of view ${num(reign)}.`,
+      `Phase 1 is complete: a quorum promised to reject ballots below ${num(reign)}.`,
+    zab: (_: string, reign: number) => `A quorum has synchronized with it. Epoch ${num(reign)} is in the broadcast phase.`,
+    pbft: (node: string, reign: number, _: number, of: number) => reign === 0 ? `It is the primary of view 0. 3f + 1 replicas tolerate f Byzantine nodes; here f = ${Math.floor((of - 1) / 3)}.` : `A view change made ${node} the primary of view ${num(reign)}.`,
   } as { readonly [words: string]: (node: string, reign: number, votes: number, of: number) => string },
-  twoLead: (node: string, stale: string) => `${node} leads. ${stale} still acts as leader.`,
+  twoLead: (node: string, stale: string) => `${node} is the leader. ${stale} is a stale leader.`,
   twoLeadWhy: (stale: string) => `${stale} has not learned of the new leader yet.`,
-  ledBefore: (stale: string) => `Nothing is heard of ${stale}, who led before.`,
+  ledBefore: (stale: string) => `The previous leader, ${stale}, is not responding.`,
   leaderCut: (leader: string, up: number, of: number) =>
-    `${leader} leads, but reaches only ${up - 1} of the ${of - 1} others.`,
+    `The leader, ${leader}, reaches only ${up - 1} of ${of - 1} other nodes.`,
   leaderCutWhy: (needed: number, of: number) =>
-    `It takes ${needed} of ${of} to decide. Say a word on each side.`,
-  tooFew: 'Nobody can decide anything.',
-  tooFewWhy: (up: number, of: number, needed: number) => `${up} of ${of} are up, and it takes ${needed}.`,
-  nobodyUp: 'Nobody is up.',
+    `Its partition has no quorum (${needed} of ${of}). Submit a command on each side.`,
+  tooFew: 'No quorum: the cluster is blocked.',
+  tooFewWhy: (up: number, of: number, needed: number) => `${up} of ${of} nodes ${plural(up, 'is', 'are')} up. The quorum is ${needed}.`,
+  nobodyUp: 'All nodes are down.',
   nobodyUpWhy: (words: number) =>
-    words === 0 ? '' : `${words === 1 ? 'One word is' : `${num(words)} words are`} safe on disk.`,
-  bringAllBack: 'Bring all back',
-  nobodyLeads: 'Nobody leads.',
-  asks: (names: readonly string[]) => `${and(names)} ${names.length === 1 ? 'asks' : 'ask'} for votes.`,
+    words === 0 ? '' : `${counted(words, 'committed command is', 'committed commands are')} safe on disk.`,
+  bringAllBack: 'Restart all',
+  nobodyLeads: 'There is no leader.',
+  asks: (names: readonly string[]) => `${and(names)} timed out and became ${plural(names.length, 'a candidate', 'candidates')}.`,
   asksWhy: (reign: number, needed: number, of: number) =>
-    `Each node votes once in term ${num(reign)}. It takes ${needed} of ${of}.`,
-  leaderCrashed: (node: string) => `${node} has crashed, and nobody leads.`,
+    `Each node has one vote in term ${num(reign)}. A candidate needs a quorum: ${needed} of ${of}.`,
+  leaderCrashed: (node: string) => `The leader, ${node}, has crashed.`,
   nobodyLeadsWhy: {
-    raft: 'The first whose ring runs out asks the others for their votes.',
-    'multi-paxos': 'The first whose ring runs out asks for promises, with a higher ballot.',
-    zab: 'The others look for whoever knows most.',
+    raft: 'Without heartbeats, a node’s election timeout (its ring) expires and it starts an election.',
+    'multi-paxos': 'The first node to time out starts phase 1 (prepare) with a higher ballot.',
+    zab: 'In the election phase, nodes vote for the most up-to-date history.',
     pbft: 'A view change replaces the primary when a pending request times out.',
   } as { readonly [words: string]: string },
-  waits: (author: string, word: string) => `${author}’s “${word}” waits.`,
+  waits: (author: string, word: string) => `${author}’s “${word}” is uncommitted.`,
   waitsWhy: (holders: number, of: number, needed: number) =>
-    holders < needed
-      ? `${holders} of ${of} ${holders === 1 ? 'has' : 'have'} it, and it takes ${needed}.`
-      : `${holders} of ${of} have it. The leader has yet to hear so.`,
-  /** Of so many who are needed. */
+    holders < needed ? `It is in ${holders} of ${of} logs. Committing it needs a quorum of ${needed}.` : `It is in ${holders} of ${of} logs, but the leader has not confirmed a quorum yet.`,
+  /** Shows how many replicas have matching messages, compared with the quorum. */
   agree: (agree: number, needed: number) => `${agree} of ${needed} needed`,
   agreeWhy: (agree: number, needed: number) =>
-    agree < needed
-      ? `${agree} matching so far. The quorum is ${needed}, because some replicas may be Byzantine.`
-      : `A quorum of ${needed} has prepared it. The replicas now exchange COMMIT messages.`,
-  /** `who`: its name, once everybody may know; null: somebody. A word is null where that node was told nothing. */
+    agree < needed ? `Prepare phase: ${agree} matching. The quorum is ${needed}, because replicas may be Byzantine.` : `Commit phase: a quorum of ${needed} has prepared it, and the replicas exchange COMMITs.`,
+  /**
+   * Headline for equivocation. `who` is null while the sender's identity is secret. `otherWord` is null if
+   * `other` received no request.
+   */
   twoStories: (who: string | null, to: string, word: string, other: string, otherWord: string | null) =>
-    otherWord === null
-      ? `${who ?? 'Somebody'} told ${to} “${word}”, and did not tell ${other}.`
-      : `${who ?? 'Somebody'} told ${to} “${word}” first, and ${other} “${otherWord}” first.`,
-  twoStoriesWhy: 'The primary must send every replica the same order. This is equivocation.',
-  twoStoriesUnnamedWhy: 'Two replicas have accepted different requests for one sequence number.',
-  decided: (author: string, word: string) => `${author}’s “${word}” is decided.`,
+    otherWord === null ? `${who ?? 'A node'} sent “${word}” to ${to}, but not to ${other}.` : `${who ?? 'A node'} sent ${to} “${word}” first, but ${other} “${otherWord}” first.`,
+  twoStoriesWhy: 'The primary must send every replica the same order. This Byzantine fault is equivocation.',
+  twoStoriesUnnamedWhy: 'A Byzantine fault: two replicas accepted different requests for one sequence number.',
+  decided: (author: string, word: string) => `${author}’s “${word}” is committed.`,
   decidedWhy: (holders: number, of: number) =>
-    `${holders} of ${of} have stored it. That is a majority, so it survives crashes.`,
+    `It is in ${holders} of ${of} logs. A quorum has stored it, so it survives crashes.`,
   committedByQuorum: (needed: number, of: number, tolerated: number) =>
-    `A quorum (${needed} of ${of}) committed it. That is final if at most ${tolerated} ${tolerated === 1 ? 'replica is' : 'replicas are'} Byzantine.`,
+    `A quorum (${needed} of ${of}) committed it. 3f + 1 replicas tolerate f Byzantine nodes; here f = ${tolerated}.`,
   committedOnRetry: 'Its first entry was overwritten. The client retried, and the new entry was committed.',
   retried: 'The client has retried the command as a new entry.',
-  decidedInARow: (count: number) => `That makes ${num(count)} in a row.`,
-  struck: (node: string, word: string) => `“${word}” is struck from ${node}’s log.`,
+  decidedInARow: (count: number) => `${counted(count, 'command')} committed in a row.`,
+  struck: (node: string, word: string) => `“${word}” is overwritten in ${node}’s log.`,
   struckWhy: 'That entry was uncommitted, so the new leader overwrote it.',
-  crashed: (names: readonly string[]) => `${and(names)} ${names.length === 1 ? 'has' : 'have'} crashed.`,
-  back: (names: readonly string[]) => `${and(names)} ${names.length === 1 ? 'is' : 'are'} back.`,
-  upWhy: (up: number, of: number, needed: number) => `${up} of ${of} are up. The quorum is ${needed}.`,
-  backWhy: 'What was on disk is still there; the rest comes from the others.',
+  crashed: (names: readonly string[]) => `${and(names)} ${plural(names.length, 'has', 'have')} crashed.`,
+  back: (names: readonly string[]) => `${and(names)} restarted.`,
+  upWhy: (up: number, of: number, needed: number) => `${up} of ${of} nodes ${plural(up, 'is', 'are')} up. The quorum is ${needed}.`,
+  backWhy: 'A node recovers its log from disk, then catches up with the others.',
 };

@@ -9,21 +9,23 @@ import { runEn } from './run.en.js';
 import { runKo } from './run.ko.js';
 import { isolated, pieces, quoted } from './sentence.js';
 
-/** Every path to a string or function, but for names that a language alone gives to a paper's messages. */
+/**
+ * Lists the key path of every string or function. Skips PBFT's message names, which only Korean translates.
+ */
 function paths(value: unknown, at = ''): readonly string[] {
   if (at.endsWith('/pbft/kinds')) return [];
   if (typeof value !== 'object' || value === null) return [at];
   return Object.entries(value).flatMap(([key, each]) => paths(each, `${at}/${key}`));
 }
 
-describe('the strings', () => {
-  it('have the same keys in every language, tables open to any code included', () => {
+describe('UI strings', () => {
+  it('have the same keys in every language, including tables with arbitrary keys', () => {
     expect(paths(ko)).toEqual(paths(en));
     expect(paths(runKo)).toEqual(paths(runEn));
     expect(Object.keys(notesKo)).toEqual(Object.keys(notesEn));
   });
 
-  it('set the names in a sentence apart, whatever script they are in', () => {
+  it('mark node names in a sentence as separate pieces, in any script', () => {
     const name = (id: string): string => isolated(id === 'b' ? '민지 Minji' : id);
     const sentence = notesEn['vote-granted'](isolated('Ada'), { to: 'b', term: 7 }, name);
     expect(pieces(sentence)).toEqual([
@@ -34,7 +36,7 @@ describe('the strings', () => {
     ]);
   });
 
-  it('keep a name or a word whole, whatever is written in it', () => {
+  it('keep a name or quoted text in one piece when it contains isolate characters', () => {
     expect(pieces(`${isolated('A\u2068d\u2069a')} wrote ${quoted('piz\u2069za')}.`)).toEqual([
       { text: 'Ada', look: 'name' },
       { text: ' wrote ', look: 'plain' },
@@ -43,32 +45,32 @@ describe('the strings', () => {
     ]);
   });
 
-  it('call a node that reads for itself no other name', () => {
+  it('say "its own client" when a node serves a lease read to itself', () => {
     const read = (client: string): string =>
       notesEn['read-by-lease']('Ada', { client, index: 7 }, (id) => id);
-    expect(read('Ada')).toBe('Ada holds a lease: it answered its own user as of entry 7 and asked nobody.');
-    expect(read('Jun')).toBe('Ada holds a lease: it answered Jun as of entry 7 and asked nobody.');
+    expect(read('Ada')).toBe('Ada used its lease to serve a read for its own client at entry 7, without a quorum.');
+    expect(read('Jun')).toBe('Ada used its lease to serve a read for Jun at entry 7, without a quorum.');
   });
 
-  it('name whom a refusal is about, and all who refuse', () => {
+  it('name the rejected candidate and every node that denied it a pre-vote', () => {
     const data = { to: 'c', term: 7, reason: 'log-shorter', nodes: 'a b' };
     expect(notesEn['pre-vote-refused']('a', data, (id) => id)).toBe(
-      'a and b would not vote for c: the log of c is shorter.',
+      'a and b denied c a pre-vote: c’s log is shorter.',
     );
     expect(notesKo['pre-vote-refused']('a', data, (id) => id)).toContain('c의 로그가 더 짧습니다');
   });
 
-  it('blame the primary whose view is left, and not the one that is asked for', () => {
+  it('attribute an invalid NEW-VIEW to the previous primary, not to the primary of the requested view', () => {
     const data = { view: 2, reason: 'new-view-refused' };
     expect(notesEn['view-change']('Ada', data, (id) => id)).toBe(
-      'Ada asks for view 2: the primary of the view before began it with a lie.',
+      'Ada requested a view change to view 2: the previous primary sent an invalid NEW-VIEW.',
     );
     expect(notesKo['view-change']('Ada', data, (id) => id)).toContain(
-      '뷰 2를 요청합니다: 앞 뷰의 프라이머리가',
+      '뷰 2로 뷰 변경을 요청했습니다: 이전 프라이머리가',
     );
   });
 
-  it('say what a node was shown by a liar, and leave it to those who watch who that is', () => {
+  it('do not name a Byzantine primary in the notes that describe its messages', () => {
     const data = { view: 2, sequence: 5, from: 'Eve' };
     for (const code of ['conflicting-pre-prepare', 'new-view-refused'] as const) {
       expect(notesEn[code]('Ada', data)).not.toContain('Eve');
@@ -76,20 +78,20 @@ describe('the strings', () => {
     }
   });
 
-  it('count one of a thing as one', () => {
+  it('use the singular for a count of one', () => {
     const one = { lastIndex: 1, commitIndex: 1 } as Observation;
     expect(runEn.words.raft?.mine.summary(one)).toBe('1 entry, 1 committed');
     expect(runEn.words.zab?.mine.summary(one)).toBe('1 transaction, 1 committed');
   });
 
-  it('take the Korean particle that fits the name', () => {
+  it('choose the Korean particle from the final sound of the word', () => {
     expect(josa('민지', '이/가')).toBe('민지가');
     expect(josa('하준', '이/가')).toBe('하준이');
     expect(josa(isolated('Jun'), '은/는')).toBe(`${isolated('Jun')}은`);
     expect(josa('Ada', '을/를')).toBe('Ada를');
     expect(josa('피자', '으로/로')).toBe('피자로');
     expect(josa('김밥', '으로/로')).toBe('김밥으로');
-    // After ㄹ as after a vowel, and only here.
+    // Only 으로/로 treats a final ㄹ like a vowel.
     expect(['와플', '7', '3'].map((word) => josa(word, '으로/로'))).toEqual(['와플로', '7로', '3으로']);
     expect(josa('와플', '이/가')).toBe('와플이');
   });

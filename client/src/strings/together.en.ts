@@ -1,15 +1,15 @@
-/** What a class does with the store together, in English. */
+/** English text for the presence list and the lock, which are built on the replicated store. */
 export const togetherEn = {
-  title: 'Together',
-  hint: 'Close a tab, and soon its name is gone.',
-  here: 'I’m here',
-  notHere: 'I’m leaving',
-  unqueue: 'Leave the queue',
-  present: (count: number) => (count === 1 ? '1 is here' : `${count} are here`),
-  wantChalk: 'I want the chalk',
-  passOn: 'Pass the chalk on',
-  youHold: (number: number) => `You have the chalk, as number ${number}.`,
-  youLost: (number: number) => `This tab was away. Number ${number} is not yours any more.`,
-  holds: (number: number) => `has the chalk, number ${number}`,
-  waits: (number: number) => `waits, number ${number}`,
+  title: 'Presence and locks',
+  hint: 'When a tab closes, its session expires and its name disappears.',
+  here: 'Check in',
+  notHere: 'Check out',
+  unqueue: 'Leave queue',
+  present: (count: number) => `${count} present`,
+  wantChalk: 'Request lock',
+  passOn: 'Release lock',
+  youHold: (number: number) => `You hold the lock (ticket ${number}).`,
+  youLost: (number: number) => `Your session ended while this tab was away, so you lost ticket ${number}.`,
+  holds: (number: number) => `holds the lock, ticket ${number}`,
+  waits: (number: number) => `waiting, ticket ${number}`,
 };

@@ -1,16 +1,18 @@
+import { josa } from './josa.js';
 import type { togetherEn } from './together.en.js';
 
+/** Korean text for the presence list and the lock, which are built on the replicated store. */
 export const togetherKo: typeof togetherEn = {
-  title: '함께',
-  hint: '탭을 닫으면 곧 이름이 사라집니다.',
-  here: '저 왔어요',
-  notHere: '저 갈게요',
-  unqueue: '줄에서 나가기',
-  present: (count) => `${count}명이 있습니다`,
-  wantChalk: '분필 주세요',
-  passOn: '분필 넘기기',
-  youHold: (number) => `분필을 들고 있습니다. ${number}번입니다.`,
-  youLost: (number) => `이 탭이 자리를 비웠습니다. ${number}번은 이제 내 번호가 아닙니다.`,
-  holds: (number) => `분필을 들고 있음, ${number}번`,
-  waits: (number) => `기다리는 중, ${number}번`,
+  title: '접속 현황과 락',
+  hint: '탭을 닫으면 세션이 만료되어 이름이 사라집니다.',
+  here: '체크인',
+  notHere: '체크아웃',
+  unqueue: '대기 취소',
+  present: (count) => `${count}명 접속 중`,
+  wantChalk: '락 요청',
+  passOn: '락 해제',
+  youHold: (number) => `락(lock)을 보유하고 있습니다(대기 번호 ${number}).`,
+  youLost: (number) => `탭이 오프라인인 동안 세션이 끝나 대기 번호 ${josa(String(number), '을/를')} 잃었습니다.`,
+  holds: (number) => `락 보유, ${number}번`,
+  waits: (number) => `대기 중, ${number}번`,
 };

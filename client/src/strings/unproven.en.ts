@@ -1,22 +1,22 @@
-/** Pages that were not taken for a tab of the room, in English. */
+/** English warnings about peers that failed authentication and about packets that the relay tampered with. */
 export const unprovenEn = {
   server: 'the signaling server',
   kinds: {
-    'identity-mismatch': (who: string) => `Not ${who}, but somebody with another key was at the other end.`,
-    'proof-invalid': (who: string) => `Somebody who could not prove to be ${who} was at the other end.`,
-    'proof-replayed': (who: string) => `Somebody gave a proof of ${who} that was made for another link.`,
-    'fingerprint-swapped': (who: string) => `Somebody between this tab and ${who} would have read along.`,
-    'proof-refused': (who: string) => `Whoever was reached as ${who} did not believe who this tab is.`,
+    'identity-mismatch': (who: string) => `A peer claimed to be ${who}, but has a different key.`,
+    'proof-invalid': (who: string) => `A peer could not prove that it is ${who}.`,
+    'proof-replayed': (who: string) => `A peer replayed ${who}’s identity proof from another link.`,
+    'fingerprint-swapped': (who: string) => `A third party could have intercepted the link to ${who}.`,
+    'proof-refused': (who: string) => `The peer that answered as ${who} rejected this tab’s identity proof.`,
   },
-  /** What the relay has done to a packet; the link goes on. */
+  /** Warnings about a relayed packet that was tampered with. The link stays open. */
   tampered: {
-    changed: (who: string) => `The server has changed what ${who} sent through it.`,
-    late: (who: string) => `The server has repeated what ${who} sent through it, or swapped its order.`,
+    changed: (who: string) => `The server modified a packet from ${who}.`,
+    late: (who: string) => `The server replayed or reordered a packet from ${who}.`,
     misdirected: (who: string) =>
-      `The server has passed on in the name of ${who} what was not for this link.`,
+      `The server relayed a packet from another link in ${who}’s name.`,
   },
-  /** A sender can write such a packet itself, and nobody can tell. */
-  notBelieved: (who: string) => `Or ${who} has made it look so. This tab did not believe it.`,
-  /** `by`: who passed on the signals that led there. */
-  way: (by: string) => `The way there came from ${by}. No link was made.`,
+  /** Follows a tampering warning, because the sender could have produced the same packet itself. */
+  notBelieved: (who: string) => `Alternatively, ${who} faked this. The packet was discarded.`,
+  /** Follows an authentication warning. `by` is the server or tab that relayed the signaling messages. */
+  way: (by: string) => `The signaling went through ${by}. No link was opened.`,
 };

@@ -1,58 +1,53 @@
 import { and } from './names.en.js';
-import { type Notes, reason, sayers, text, whom } from './sentence.js';
+import { counted, type Notes, plural, reason, sayers, text, whom } from './sentence.js';
 
-/** Why servers look for a leader. */
+/** Reasons for entering the election phase. */
 const reasons: { readonly [reason: string]: string } = {
-  started: 'a fresh start',
-  'leader-silent': 'no word from the leader',
-  'leader-gone': 'the leader has gone',
-  'leader-looks': 'the leader has given up',
-  'candidate-gone': 'the one that was to lead does not',
-  'epoch-refused': 'a later epoch is promised already',
-  'no-quorum': 'no majority answers',
-  'behind-followers': 'others know more',
-  'later-epoch': 'somebody has promised a later epoch',
+  started: 'just started',
+  'leader-silent': 'the leader timed out',
+  'leader-gone': 'the leader is gone',
+  'leader-looks': 'the leader stepped down',
+  'candidate-gone': 'the elected node did not become leader',
+  'epoch-refused': 'a later epoch was already promised',
+  'no-quorum': 'no quorum is responding',
+  'behind-followers': 'a follower has a newer history',
+  'later-epoch': 'another node has promised a later epoch',
 };
 
-const transactions = (count: string): string => (count === '1' ? '1 transaction' : `${count} transactions`);
-
-/** Sentences for the notes of ZAB. */
+/** English sentence for each ZAB note code. */
 export const zabNotesEn = {
-  looking: (me, d, name) => {
-    const who = sayers(me, d, name);
-    return `${and(who)} ${who.length > 1 ? 'look' : 'looks'} for a leader: ${reason(reasons, d)}.`;
-  },
+  looking: (me, d, name) => `${and(sayers(me, d, name))} entered the election phase: ${reason(reasons, d)}.`,
   'votes-for': (me, d, name) =>
-    `${and(sayers(me, d, name))} would follow ${whom(d, 'to', name)}, who was in epoch ${text(d, 'epoch')} and has all up to ${text(d, 'zxid')}.`,
-  'would-lead': (me) => `${me} is elected, and asks who follows.`,
+    `Election: ${and(sayers(me, d, name))} voted for ${whom(d, 'to', name)} (epoch ${text(d, 'epoch')}, last zxid ${text(d, 'zxid')}).`,
+  'would-lead': (me) => `${me} is the prospective leader and starts the discovery phase.`,
   'epoch-promised': (me, d, name) =>
-    `${and(sayers(me, d, name))} promised ${whom(d, 'to', name)} to follow nobody in an epoch before ${text(d, 'term')}.`,
+    `Discovery: ${and(sayers(me, d, name))} promised ${whom(d, 'to', name)} to reject epochs below ${text(d, 'term')}.`,
   'epoch-refused': (me, d, name) =>
-    `${me} does not follow ${whom(d, 'from', name)} in epoch ${text(d, 'epoch')}: it has promised epoch ${text(d, 'accepted')}.`,
+    `Discovery: ${me} rejected ${whom(d, 'from', name)}’s epoch ${text(d, 'epoch')}, having promised epoch ${text(d, 'accepted')}.`,
   synchronizes: (me, d, name) => {
     const to = whom(d, 'to', name);
-    const lacks = transactions(text(d, 'lacks'));
+    const lacks = counted(Number(d['lacks']), 'transaction');
     switch (text(d, 'mode')) {
       case 'TRUNC':
-        return `${to} has to drop what comes after ${text(d, 'keep')} (TRUNC): ${me} does not have it.${text(d, 'lacks') === '0' ? '' : ` It gets ${lacks}.`}`;
+        return `Synchronization (TRUNC): ${to} must drop its transactions after zxid ${text(d, 'keep')}, which ${me} does not have.${text(d, 'lacks') === '0' ? '' : ` It receives ${lacks}.`}`;
       case 'SNAP':
-        return `${to} is too far behind for single transactions: ${me} sends its whole store (SNAP).`;
+        return `Synchronization (SNAP): ${to} is too far behind, so ${me} sends a snapshot.`;
       default:
         return text(d, 'lacks') === '0'
-          ? `${to} has all that ${me} has (DIFF).`
-          : `${to} has the same as ${me} up to ${text(d, 'keep')} (DIFF). It gets ${lacks}.`;
+          ? `Synchronization (DIFF): ${to} already has ${me}’s whole history.`
+          : `Synchronization (DIFF): ${to} matches ${me} up to zxid ${text(d, 'keep')} and receives ${lacks}.`;
     }
   },
   'history-truncated': (me, d) => {
     const [from, to, last] = [text(d, 'from'), text(d, 'to'), text(d, 'last')];
     return from === to
-      ? `${me} dropped entry ${to} (${last}): it was never committed.`
-      : `${me} dropped entries ${from} to ${to} (the last is ${last}): they were never committed.`;
+      ? `${me} truncated uncommitted entry ${to} (zxid ${last}).`
+      : `${me} truncated uncommitted entries ${from} to ${to} (last zxid ${last}).`;
   },
   'epoch-taken': (me, d, name) => {
     const who = sayers(me, d, name);
-    return `${and(who)} ${who.length > 1 ? 'follow' : 'follows'} ${whom(d, 'leader', name)} in epoch ${text(d, 'epoch')}.`;
+    return `${and(who)} ${plural(who.length, 'follows', 'follow')} ${whom(d, 'leader', name)} in epoch ${text(d, 'epoch')}.`;
   },
   established: (me, d) =>
-    `${me} leads epoch ${text(d, 'epoch')}: a majority has taken it, and all that it begins with.`,
+    `${me} is the leader of epoch ${text(d, 'epoch')}: a quorum has synchronized, so the broadcast phase starts.`,
 } as const satisfies Notes;

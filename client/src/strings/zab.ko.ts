@@ -4,49 +4,49 @@ import { reason, sayers, text, whom } from './sentence.js';
 import type { zabNotesEn } from './zab.en.js';
 
 const reasons: { readonly [reason: string]: string } = {
-  started: '새로 시작',
-  'leader-silent': '리더의 소식이 없음',
+  started: '방금 시작함',
+  'leader-silent': '리더 타임아웃',
   'leader-gone': '리더가 사라짐',
   'leader-looks': '리더가 물러남',
-  'candidate-gone': '리더가 될 노드가 이끌지 못함',
-  'epoch-refused': '더 나중의 에포크를 이미 약속함',
-  'no-quorum': '과반수가 응답하지 않음',
-  'behind-followers': '다른 노드가 더 많이 앎',
-  'later-epoch': '누군가 더 나중의 에포크를 약속함',
+  'candidate-gone': '선출된 노드가 리더가 되지 못함',
+  'epoch-refused': '더 높은 에포크에 이미 약속함',
+  'no-quorum': '정족수가 응답하지 않음',
+  'behind-followers': '팔로워의 히스토리가 더 최신임',
+  'later-epoch': '다른 노드가 더 높은 에포크에 약속함',
 };
 
-/** The same sentences in Korean. */
+/** Korean sentence for each ZAB note code. */
 export const zabNotesKo: typeof zabNotesEn = {
   looking: (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '이/가')} 리더를 찾습니다: ${reason(reasons, d)}.`,
+    `${josa(and(sayers(me, d, name)), '이/가')} 리더 선출을 시작했습니다: ${reason(reasons, d)}.`,
   'votes-for': (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '이/가')} ${whom(d, 'to', name)}에게 투표합니다: 에포크 ${text(d, 'epoch')}에 있었고 ${text(d, 'zxid')}까지 모두 압니다.`,
-  'would-lead': (me) => `${josa(me, '이/가')} 뽑혀서 누가 따를지 묻습니다.`,
+    `선출: ${josa(and(sayers(me, d, name)), '이/가')} ${whom(d, 'to', name)}에게 투표했습니다(에포크 ${text(d, 'epoch')}, 마지막 zxid ${text(d, 'zxid')}).`,
+  'would-lead': (me) => `${josa(me, '이/가')} 예비 리더로 선출되어 디스커버리(discovery)를 시작합니다.`,
   'epoch-promised': (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '이/가')} ${whom(d, 'to', name)}에게 에포크 ${josa(text(d, 'term'), '을/를')} 약속했습니다. 그보다 이른 에포크는 따르지 않습니다.`,
+    `디스커버리: ${josa(and(sayers(me, d, name)), '이/가')} ${text(d, 'term')}보다 낮은 에포크는 거절하겠다고 ${whom(d, 'to', name)}에게 약속했습니다.`,
   'epoch-refused': (me, d, name) =>
-    `${josa(me, '은/는')} 에포크 ${text(d, 'epoch')}에서 ${josa(whom(d, 'from', name), '을/를')} 따르지 않습니다: 에포크 ${josa(text(d, 'accepted'), '을/를')} 약속했습니다.`,
+    `디스커버리: ${josa(me, '이/가')} ${whom(d, 'from', name)}의 에포크 ${josa(text(d, 'epoch'), '을/를')} 거절했습니다. 이미 에포크 ${text(d, 'accepted')}에 약속했습니다.`,
   synchronizes: (me, d, name) => {
     const to = whom(d, 'to', name);
     const lacks = text(d, 'lacks');
     switch (text(d, 'mode')) {
       case 'TRUNC':
-        return `${josa(to, '은/는')} ${text(d, 'keep')} 다음을 버려야 합니다(TRUNC): ${me}에게 없습니다.${lacks === '0' ? '' : ` 트랜잭션 ${lacks}개를 받습니다.`}`;
+        return `동기화(TRUNC): ${josa(to, '은/는')} ${me}에게 없는 zxid ${text(d, 'keep')} 이후의 트랜잭션을 삭제해야 합니다.${lacks === '0' ? '' : ` 트랜잭션 ${lacks}개를 받습니다.`}`;
       case 'SNAP':
-        return `${josa(to, '은/는')} 너무 뒤처져 ${josa(me, '이/가')} 저장소 전체를 보냅니다(SNAP).`;
+        return `동기화(SNAP): ${josa(to, '이/가')} 너무 뒤처져 ${josa(me, '이/가')} 스냅숏을 보냅니다.`;
       default:
         return lacks === '0'
-          ? `${josa(to, '은/는')} ${josa(me, '과/와')} 같은 것을 가지고 있습니다(DIFF).`
-          : `${josa(to, '은/는')} ${text(d, 'keep')}까지 ${josa(me, '과/와')} 같습니다(DIFF). 트랜잭션 ${lacks}개를 받습니다.`;
+          ? `동기화(DIFF): ${to}의 히스토리는 이미 ${josa(me, '과/와')} 같습니다.`
+          : `동기화(DIFF): ${josa(to, '은/는')} zxid ${text(d, 'keep')}까지 ${josa(me, '과/와')} 같고, 트랜잭션 ${lacks}개를 받습니다.`;
     }
   },
   'history-truncated': (me, d) => {
     const [from, to, last] = [text(d, 'from'), text(d, 'to'), text(d, 'last')];
-    const dropped = from === to ? `항목 ${to}(${last})` : `항목 ${from}–${to}(마지막은 ${last})`;
-    return `${josa(me, '이/가')} ${josa(dropped, '을/를')} 버렸습니다: 커밋된 적이 없습니다.`;
+    const dropped = from === to ? `${to}번` : `${from}–${to}번`;
+    return `${josa(me, '이/가')} 커밋되지 않은 ${dropped} 엔트리를 삭제했습니다(마지막 zxid ${last}).`;
   },
   'epoch-taken': (me, d, name) =>
     `${josa(and(sayers(me, d, name)), '이/가')} 에포크 ${text(d, 'epoch')}에서 ${josa(whom(d, 'leader', name), '을/를')} 따릅니다.`,
   established: (me, d) =>
-    `${josa(me, '이/가')} 에포크 ${josa(text(d, 'epoch'), '을/를')} 이끕니다: 과반수가 그 에포크와 시작 내용을 모두 받았습니다.`,
+    `${josa(me, '이/가')} 에포크 ${text(d, 'epoch')}의 리더가 되었습니다: 정족수가 동기화를 마쳐 브로드캐스트 단계를 시작합니다.`,
 };

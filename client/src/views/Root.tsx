@@ -13,12 +13,15 @@ import { Preferences, TopBar } from './parts/TopBar.js';
 import { loadRunScreens, RunScreen } from './RunScreen.js';
 import { type Screen, ScreenProvider, useScreen } from './screen.js';
 
-/** They are half as large as all that a phone needs to join, so until then its own have to do. */
+/**
+ * Loads the web fonts. They would add 50% to what a phone downloads to join, so system fonts are used until
+ * it has joined.
+ */
 function loadFonts(): void {
   import('./fonts.js').catch((cause: unknown) => console.warn('The fonts could not be loaded:', cause));
 }
 
-/** The whole page. */
+/** The root component of the application. */
 export function Root(props: { readonly screen: Screen }) {
   const { screen } = props;
   const isAstray = screen.app.room.value?.astray ?? false;
@@ -121,7 +124,10 @@ function Page(props: { readonly app: App }) {
   }
 }
 
-/** The link named a host, and the server has led this tab to another one's room. */
+/**
+ * The error page for when the server connects this tab to a room whose host differs from the one in the
+ * invitation link.
+ */
 function Astray() {
   const screen = useScreen();
   const text = strings.value.control;
@@ -162,9 +168,9 @@ function ProblemPage() {
   const { app } = useScreen();
   const text = strings.value;
   const problem = app.problem.value;
-  // The address still has what was asked for: the front page offers it again, to be corrected.
+  // The URL still holds the room code, so the home page can offer it for correction.
   const asked = problem?.code === 'unknown-room' ? new URLSearchParams(location.search).get('room') : null;
-  // There is no way back into the room, but one forward: under the name that the address has.
+  // An ended room cannot be rejoined, so offer to open a new one under the name in the URL.
   const isOver = problem?.code === 'ended';
   const name = isOver ? new URLSearchParams(location.search).get('name') : null;
   const isOut = problem?.code === 'removed';
@@ -201,13 +207,16 @@ function ProblemPage() {
   );
 }
 
-/** An end that somebody wanted is no failure. */
+/** Returns the heading of the error page. A deliberate ending or removal is not presented as a failure. */
 function headingOf({ code }: Problem): string {
   const text = strings.value.problem;
   return code === 'ended' || code === 'removed' ? text.overTitles[code] : text.title;
 }
 
-/** More to say: the code that was asked for, or the error's own words where they are in this language. */
+/**
+ * Shows details of an error: when the room ended, the room code that was entered, or the error's own message
+ * if the UI is in English.
+ */
 function ProblemDetail(props: { readonly problem: Problem; readonly asked: string | null }) {
   const text = strings.value;
   const { problem, asked } = props;

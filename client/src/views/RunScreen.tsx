@@ -5,10 +5,15 @@ import { loadedReducers } from './screens.js';
 
 const loaded = signal<typeof import('./run-screens.js') | 'missing' | null>(null);
 
-/** A function of its own: else Vite would have the styles fail outside of what is caught below. */
+/**
+ * This must be a separate function. Otherwise Vite loads the chunk's styles outside the error handler below.
+ */
 const runScreens = () => import('./run-screens.js');
 
-/** Loads what `RunScreen` shows. A room goes on without its server, so this is for as soon as a tab is in it. */
+/**
+ * Loads the lazy chunk with the components that `RunScreen` renders. Call it as soon as a tab joins a room,
+ * because the room keeps running if the server goes offline.
+ */
 export function loadRunScreens(room: App['room']): void {
   runScreens().then(
     (screens) => {
@@ -32,38 +37,38 @@ function loadTheRest(): void {
 }
 
 const shownBy = {
-  stage: 'Stage',
+  stage: 'ClusterView',
   mine: 'MyNode',
   evidence: 'EvidenceList',
-  question: 'QuestionPage',
-  asked: 'AskedBar',
-  answering: 'Answering',
-  ask: 'AskOwn',
-  wall: 'Wall',
-  exercise: 'Exercise',
-  keys: 'Keys',
+  question: 'PollPage',
+  asked: 'PollBar',
+  answering: 'PollResolver',
+  ask: 'NewPollForm',
+  wall: 'ProjectorView',
+  exercise: 'ChallengePage',
+  keys: 'ShortcutList',
   refused: 'RefusedList',
-  size: 'ClassSize',
+  size: 'PlaygroundSetup',
   notices: 'RoomNotices',
-  rules: 'RulesToSet',
+  rules: 'PermissionsEditor',
   start: 'StartPanel',
   groups: 'GroupPreview',
-  mesh: 'Mesh',
-  replays: 'Replays',
+  mesh: 'MeshDiagram',
+  replays: 'ReplayFollower',
 } as const;
 
-/** A screen of what runs, or what stands above one. */
+/** Renders a lazily loaded screen or component, or a placeholder until its chunk has loaded. */
 export function RunScreen(props: { readonly view: keyof typeof shownBy }) {
   const screens = loaded.value;
   const text = strings.value;
   const isPanel = props.view === 'start';
   const Around = isPanel ? 'section' : 'main';
   if (screens === null || screens === 'missing')
-    // Parts of a screen leave it to the screen to say so.
+    // Smaller components render nothing, because the enclosing screen shows the loading message.
     return ['notices', 'rules', 'size', 'replays', 'groups', 'mesh'].includes(props.view) ? null : (
       <Around class={isPanel ? 'panel start' : 'front'}>
         <p class="what" role={screens === null ? 'status' : 'alert'}>
-          {/* Not tried again: browsers remember that an import has failed for as long as the page is there. */}
+          {/* There is no retry, because browsers cache a failed import until the page is reloaded. */}
           {screens === null ? text.front.working : text.views.notLoaded}
         </p>
       </Around>

@@ -15,29 +15,30 @@ import type {
 import type { NodeFailure } from '../node/index.js';
 import type { RecordedRun } from '../recordings/index.js';
 
-/** A fault that is on, and how many messages it has touched. */
+/** An active fault and the number of messages that it has affected. */
 export type ActiveFault = { readonly id: string; readonly fault: Fault; readonly touched: number };
 
-/** A name under which this browser was in a room, and can be again. */
+/** A name under which this browser has been in a room and can rejoin it. */
 export type KeptName = {
   readonly room: string;
   readonly name: string;
   readonly lastUsedMs: number;
-  /** A tab of this browser has the name now, where that can be known. */
+  /** True if another tab of this browser is using the name. Absent if that cannot be determined. */
   readonly held?: boolean;
 };
 
-/** Something that went wrong, with the code that says how to put it. */
+/** An error to show to the user. `code` selects the translated message. */
 export type Problem = {
   readonly code: QuorateErrorCode;
   readonly message: string;
-  /** When what it tells happened, ms since 1970, where that is to be told. */
+  /** When the reported event happened, in ms since the Unix epoch, if the message should show it. */
   readonly atMs?: number | null;
 };
 
 /**
- * Something that people should know and that stops nothing: a browser that links to nobody, a room that is not kept, a tab of
- * another version, a packet that the server refused, a chunk that did not load, a server with another protocol version.
+ * A non-fatal warning for the user: the browser cannot connect to any peer, the room is not being persisted,
+ * a tab runs another version, the server refused a packet, a chunk failed to load, or the server uses another
+ * protocol version.
  */
 export type Notice =
   | 'server-upgraded'
@@ -47,26 +48,29 @@ export type Notice =
   | 'mixed-versions'
   | 'packet-too-large';
 
-/** An exercise of a class of one, as far as it has come. Names are those of its texts. */
+/** The progress of a challenge. The names in it are keys of the challenge's UI strings. */
 export type Exercising = {
   readonly name: string;
-  /** All that there are, in order. */
+  /** The names of all challenges, in order. */
   readonly all: readonly string[];
-  /** What stands below the nodes. */
+  /** The panel to display below the nodes, if any. */
   readonly shows: 'leases' | 'heard' | null;
-  /** Ids of the nodes that it is about. */
+  /** The ids of the nodes that the challenge is about. */
   readonly cast: readonly string[];
   readonly moves: readonly string[];
-  /** What was done, by the numbers of the moves. */
+  /** The moves made so far, as indexes into `moves`. */
   readonly done: readonly number[];
   readonly isPlaying: boolean;
-  /** `turn`: what has decided it, and whom the text that says so names beside the cast. */
+  /**
+   * The result so far. `turn` is the trace event that determined it, with any further nodes that the
+   * explanation names.
+   */
   readonly verdict: {
     readonly is: 'open' | 'solved' | 'lost';
     readonly because: string | null;
     readonly turn?: { readonly event: TraceEvent; readonly nodes: readonly string[] } | undefined;
   };
-  /** How often it was begun. */
+  /** The number of attempts so far. */
   readonly tries: number;
 };
 
@@ -82,144 +86,175 @@ export type AnswerRow = { readonly name: string } & (
 /** `omitted` counts the lines that exceeded the limit for one paste. */
 export type AnswerTable = { readonly rows: readonly AnswerRow[]; readonly omitted: number };
 
-/** A class of one's own, where everybody else does what is pressed here. */
+/**
+ * The controls of a simulated cluster that runs entirely in this page, either as a free playground or as a
+ * challenge.
+ */
 export type SoloLab = ExerciseLab | FreeLab;
 
-/** The pages that such a class leads to. */
+/** Navigation between the playground, the challenges and the quiz. */
 export interface AlonePages {
   open(exercise: string): Promise<void>;
   openAnswers(): Promise<void>;
-  /** Begins a class of so many tabs, with nothing to bring about. */
+  /** Opens a playground that simulates the given number of tabs. */
   playFreely(tabs?: number): Promise<void>;
-  /** Has somebody answer in a node's place. */
+  /** Opens the quiz, in which the learner answers messages in a node's place. */
   beNode(): Promise<void>;
 }
 
-/** Something that was done in a class of one's own: a call of `quorate`, as `crash` or `faults.add`. */
+/**
+ * A user's action in the playground, recorded as a call to the `quorate` API such as `crash` or `faults.add`.
+ */
 export type Done = { readonly atMs: number; readonly action: string; readonly given: readonly unknown[] };
 
-/** The screens over one way that such a class has gone. */
+/** The `App` for one branch of a playground run. */
 export interface BranchApp extends App {
-  /** The moment of the class's clock that was shown at a moment of this page's. */
+  /** Converts a time on this page's clock to the simulation time that was displayed then. */
   momentAt(wallMs: number): number;
 }
 
-/** One way that such a class has gone. */
+/** One branch of a playground run: a copy of the run that diverges at an earlier time. */
 export type Branch = {
   readonly id: number;
-  /** Null where it has not been looked at for long. */
+  /** Null if the branch's simulation has been unloaded because it was not viewed recently. */
   readonly app: BranchApp | null;
   readonly isShown: boolean;
-  /** The one that it has left; null for the first. */
+  /** The id of the parent branch, or null for the original run. */
   readonly from: number | null;
-  /** What was done in it first, or left out; null: nothing yet. */
+  /**
+   * The first action that this branch added or omitted, or null if it does not differ from its parent yet.
+   */
   readonly change: (Done & { readonly isLeftOut: boolean }) | null;
 };
 
-/** Where students hand in what they have done, and teachers read it. */
+/** Lets students submit their challenge solutions and teachers grade them. */
 export interface AnswersDesk {
-  /** Whose class it is; empty where nobody has said. */
+  /** The student's name, or an empty string if none was entered. */
   readonly name: string;
-  /** Begins in the class of whoever has this name; empty: of nobody. */
+  /**
+   * Restarts the challenge with the variant for the named student. An empty name selects the default variant.
+   */
   playAs(name: string): Promise<void>;
-  /** What was done, as a line of text for a teacher. */
+  /** Encodes the student's moves and explanation as one line of text to send to the teacher. */
   handIn(why: string): string;
-  /** The graded answers; null unless this is the teacher's page. */
+  /** The graded answers, or null unless this is the teacher's page. */
   readonly answers: ReadonlySignal<AnswerTable> | null;
   /** Grades the answers in the pasted text, which replace any earlier ones. */
   readAnswers(pasted: string): Promise<void>;
 }
 
-/** It is played with freely, and any moment of it can be gone on from once more. */
+/** The controls of the free playground, in which a run can be branched at any earlier time. */
 export interface FreeLab extends AlonePages {
   readonly exercise: null;
   readonly tabs: number;
-  /** In the order in which they were begun. */
+  /** All branches, in order of creation. */
   readonly branches: ReadonlySignal<readonly Branch[]>;
-  /** The class has gone on for longer than the page's address can hold: that stays at its last moment. */
+  /** True once the run no longer fits in the page's URL. The URL then keeps the last state that fitted. */
   readonly isTooLong: ReadonlySignal<boolean>;
-  /** By how much the class's clock, which `quorate` tells, is behind this page's. */
+  /** Returns how far the simulation's clock, which `quorate` reports, is behind this page's clock. */
   behindMs(): number;
   /** The changes made in the current run of the branch that is shown, oldest first. */
   done(): readonly Done[];
-  /** It is to stand still as soon as one more rule is broken. */
+  /** Whether the simulation pauses at the next invariant violation. */
   readonly stopsAtBreak: ReadonlySignal<boolean>;
   stopAtBreak(isWanted: boolean): void;
-  /** Begins a branch at a moment of this page's clock that has been shown, and stands still there. */
+  /** Creates a paused branch at an earlier time, given on this page's clock. */
   goOnFrom(wallMs: number): Promise<void>;
-  /** Begins one in which this was not done, and brings it to where this one is. */
+  /** Creates a branch that omits the given action, and runs it to the current time. */
   leaveOut(done: Done): Promise<void>;
-  /** Begins one at the moment before the last that was done. */
+  /** Creates a branch that starts just before the last action. */
   undo(): Promise<void>;
   show(branch: number): Promise<void>;
 }
 
-/** Something is to be brought about. */
+/** The controls of a challenge, in which the user must reach a goal in a simulated cluster. */
 export interface ExerciseLab extends AlonePages, AnswersDesk {
-  /** Null until it has begun. */
+  /** The challenge's progress, or null until it has started. */
   readonly exercise: ReadonlySignal<Exercising | null>;
-  /** Does a move, unless one is being watched, or there is none of that number. */
+  /**
+   * Plays the move with this index. Does nothing if another move is still playing or the index is invalid.
+   */
   press(move: number): Promise<void>;
-  /** Goes back to before the last move. */
+  /** Undoes the last move. */
   undo(): Promise<void>;
   again(): Promise<void>;
 }
 
-/** All that the views know of the rest: the live node, or a class in one page, implements it. */
+/**
+ * The interface between the views and the rest of the application. Both a live node and an in-page simulation
+ * implement it.
+ */
 export interface App {
   readonly page: ReadonlySignal<'front' | 'joining' | 'room' | 'error'>;
   readonly problem: ReadonlySignal<Problem | null>;
-  /** Shown above the page, in the room. */
+  /** A warning to show at the top of the page while in a room. */
   readonly notice: ReadonlySignal<Notice | null>;
   /** Why this tab's node stopped by itself, or null. Absent where nodes are not real. */
   readonly nodeFailure?: ReadonlySignal<NodeFailure | null>;
   /** Discards this tab's identity and disk, and joins the room again under the same name. */
   joinAsNewNode?(): Promise<void>;
-  /** The thing that joining waits for, in words; null when it does not wait. */
+  /** A description of the step that joining is waiting for, or null if it is not waiting. */
   readonly progress: ReadonlySignal<string | null>;
   readonly room: ReadonlySignal<RoomInfo | null>;
-  /** The status of the run that this tab looks at. */
+  /** The status of the run that this tab displays. */
   readonly status: ReadonlySignal<Status>;
-  /** The groups that run, by their numbers; none where one run is the whole room's. */
+  /** The running groups, ordered by number. Empty if the whole room shares one run. */
   readonly groups: ReadonlySignal<readonly GroupInfo[]>;
-  /** The room that this page's address invites to, with the host's key where the link has it; null where it names none. */
+  /**
+   * The room named in the page's URL, with the host's key if the link includes it. Null if the URL names no
+   * room.
+   */
   readonly invitedTo: { readonly room: string; readonly key: string | null } | null;
-  /** The room was reopened, with nobody in it: until when this tab was in it, ms since 1970; null where there is no question. */
+  /**
+   * When this tab was last in a room that it has now reopened and found empty, in ms since the Unix epoch.
+   * Null unless the user has yet to choose whether to continue that room.
+   */
   readonly reopened: ReadonlySignal<number | null>;
-  /** The run that this page shows, long after it was over: nobody is there. Null before one is open; absent where there is a room. */
+  /** The recording that this page displays. Null until one is opened, and absent in a live room. */
   readonly recorded?: RecordedRun | null;
-  /** This page watches: it is no node. */
+  /** True if this page is a spectator and runs no node. */
   readonly watching: boolean;
   readonly faults: ReadonlySignal<readonly ActiveFault[]>;
-  /** Evidence of nodes that have contradicted themselves, in any run. */
+  /** Evidence of equivocation, collected from all runs. */
   readonly evidence: ReadonlySignal<readonly Evidence[]>;
-  /** Where others get the page, best first: `http://192.168.1.20:3000`, `https://school.example/quorate/`. */
+  /**
+   * The URLs at which other devices can load the page, best first, such as `http://192.168.1.20:3000` or
+   * `https://school.example/quorate/`.
+   */
   readonly addresses: ReadonlySignal<readonly string[]>;
-  /** Makes one of `addresses` the first, here and in this browser's other tabs. */
+  /** Makes one of `addresses` the preferred one, in this tab and in the browser's other tabs. */
   chooseAddress?(address: string): void;
-  /** The tab that asked where it is, and how often it has; the Stages flash its disc. */
+  /** The node that last asked to be highlighted in the cluster view. `serial` increases with each request. */
   readonly flashed: ReadonlySignal<{ readonly node: string; readonly serial: number } | null>;
   readonly quorate: QuorateApi;
-  /** The class is this page's own: nobody can join it. Null in a real room. */
+  /** The controls of the in-page simulation, which no other tab can join. Null in a live room. */
   readonly lab: SoloLab | null;
-  /** Whose events are to be told here: nobody pays for what no screen shows. */
+  /** Declares which nodes' traces the screen needs, so that other traces are not transferred. */
   look(shown: Shown): void;
-  /** The nodes' events as they reach this tab, in batches. Answers with a function that ends it. */
+  /** Subscribes to batches of trace events as they reach this tab. Returns an unsubscribe function. */
   onTrace(listener: (events: readonly TraceEvent[]) => void): () => void;
   kept(): Promise<readonly KeptName[]>;
   host(name: string): Promise<void>;
-  /** `key`: the beginning of the host's id, from a link; null where only the code is known. */
+  /**
+   * Joins a room. `key` is the prefix of the host's id from an invitation link, or null if only the room code
+   * is known.
+   */
   join(code: string, name: string, key: string | null): Promise<void>;
   watch(code: string, key: string | null): Promise<void>;
-  /** Answers the question of a reopened room: goes on with it. */
+  /** Continues a reopened room. */
   continueRoom(): void;
-  /** Answers it: leaves this room, and opens another under the same name. */
+  /** Leaves a reopened room and opens a new one under the same user name. */
   openNew(): Promise<void>;
   leave(): Promise<void>;
-  /** "Where am I?": flashes this tab's disc on every Stage. */
+  /** Briefly highlights this tab's node in every cluster view ("Where am I?"). */
   flash(): void;
-  /** Has every wall show this while of a run once more, where this tab is host or co-host; null: what is now. */
+  /**
+   * Makes every projector view replay a time range of a run, or return to live if null. Only a host or
+   * co-host may do this.
+   */
   replay(replayed: Replayed | null): void;
-  /** Has every wall show this in large, where this tab is host or co-host; null: nothing. */
+  /**
+   * Makes every projector view enlarge the given item, or none if null. Only a host or co-host may do this.
+   */
   enlarge(enlarged: Enlarged | null): void;
 }

@@ -1,22 +1,24 @@
 /**
- * While the lab runs at real time, the main thread rests from drawing so many times as long as a picture took: every message of
- * this node passes through the same thread, and waits while one is drawn. The slower the lab, the longer a message can wait.
+ * At real-time speed, the main thread idles for this multiple of a frame's drawing time before it draws
+ * again. This node's messages pass through the same thread and are delayed by drawing. At slower speeds the
+ * delay matters less, so the idle time shrinks in proportion.
  */
 const restOfPicture = 5;
 /**
- * However long a picture takes, the next one comes after so long. A picture that takes a fifth of a second is a machine's that
- * has no time left: many pages on one, say, which would take all of it from those that vote.
+ * Maximum idle time between frames, in ms. It is reached when a frame takes 200 ms, which indicates an
+ * overloaded machine, such as one with many open pages. Drawing more often there would starve the voting
+ * nodes.
  */
 const restMaxMs = 1_000;
 
-/** Measures what each picture costs, the browser's own work for it included, and says when the next may be drawn. */
+/** Limits the frame rate by measuring the cost of each frame, including the browser's layout and paint. */
 export class DrawBudget {
   readonly #drawn = new MessageChannel();
   #beganMs = 0;
   #endedMs = 0;
   #isDrawing = false;
 
-  /** `onDrawn`: a picture is done. */
+  /** `onDrawn` is called after each frame has been painted. */
   constructor(onDrawn: () => void) {
     this.#drawn.port2.onmessage = () => {
       this.#endedMs = performance.now();
@@ -25,19 +27,22 @@ export class DrawBudget {
     };
   }
 
-  /** A picture is being drawn, and nobody knows yet what it takes. */
+  /** True while a frame is being drawn and its cost is not yet known. */
   get isDrawing(): boolean {
     return this.#isDrawing;
   }
 
-  /** To be called in the animation frame that draws: its message comes when the browser has laid out and painted, too. */
+  /**
+   * Starts measuring a frame. Call it inside the animation frame callback: the message that it posts arrives
+   * after layout and paint.
+   */
   drawing(): void {
     this.#isDrawing = true;
     this.#beganMs = performance.now();
     this.#drawn.port1.postMessage(null);
   }
 
-  /** How long the next picture has to wait, while the lab runs at this pace (1: real time). */
+  /** Returns how many ms to wait before drawing the next frame at the given speed, where 1 is real time. */
   waitMs(pace: number): number {
     const restMs = Math.min(restMaxMs, restOfPicture * pace * (this.#endedMs - this.#beganMs));
     return Math.max(0, this.#endedMs + restMs - performance.now());

@@ -1,6 +1,7 @@
 /**
- * Runs steps that must not stop each other. What a step throws is reported as an uncaught error, the first time in a row:
- * one that fails in every frame would bury the console under itself.
+ * Runs callbacks in isolation, so that one exception does not stop the others. Only the first of consecutive
+ * failures is reported as an uncaught error, because a callback that fails in every frame would flood the
+ * console.
  */
 export class Guard {
   readonly #report: (cause: unknown) => void;
@@ -10,7 +11,7 @@ export class Guard {
     this.#report = report;
   }
 
-  /** Runs `step`, told from others by `key`. Answers whether it went well. */
+  /** Runs `step`, which `key` identifies, and returns whether it completed without throwing. */
   run(key: unknown, step: () => void): boolean {
     try {
       step();
@@ -23,7 +24,7 @@ export class Guard {
     return true;
   }
 
-  /** A step that runs no more. */
+  /** Clears the failure state of a step that will not run again. */
   forget(key: unknown): void {
     this.#failing.delete(key);
   }

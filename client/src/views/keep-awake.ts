@@ -1,11 +1,11 @@
 import { signal } from '@preact/signals';
 
-/** Whether the browser keeps the screen on: not on plain http, nor where the battery is low. */
+/** Whether the browser grants a screen wake lock. It does not over plain HTTP or when the battery is low. */
 export const staysOn = signal(typeof navigator !== 'undefined' && 'wakeLock' in navigator);
 
 /**
- * Keeps the screen on while this page is looked at: a phone that goes to sleep is a node that is gone. Resolves once the browser has
- * answered for the first time.
+ * Holds a screen wake lock while the page is visible, because a sleeping phone drops out of the cluster.
+ * Resolves once the first request has been granted or refused.
  */
 export async function keepAwake(): Promise<void> {
   if (!('wakeLock' in navigator)) return;
@@ -15,16 +15,17 @@ export async function keepAwake(): Promise<void> {
     try {
       lock = await navigator.wakeLock.request('screen');
       staysOn.value = true;
-      // A page that is hidden loses it, too, and gets it again when it is back.
+      // The browser also releases the lock when the page is hidden. It is requested again when the page
+      // becomes visible.
       lock.onrelease = () => {
         staysOn.value = document.hidden;
       };
     } catch (cause) {
       staysOn.value = false;
-      console.warn('The screen may go dark:', cause);
+      console.warn('Could not acquire a wake lock, so the screen may turn off:', cause);
     }
   };
-  // Safari gives it only to a page that has just been touched.
+  // Safari grants the lock only right after a user gesture.
   for (const event of ['visibilitychange', 'pointerup']) document.addEventListener(event, ask);
   await ask();
 }

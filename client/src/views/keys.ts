@@ -4,51 +4,56 @@ import { setTheme, theme } from './theme.js';
 
 const viewKeys: { readonly [key: string]: View } = { '1': 'lobby', '2': 'stage', '3': 'mine' };
 
-/** The id of the command box's field: the key `c` goes there. */
+/** The element id of the command input, which the `c` shortcut focuses. */
 export const commandFieldId = 'command';
-/** Where letters are written, or find an option of a list. */
+/** Selector for elements that consume letter keys, either as text or to find an option. */
 const fields = 'input:not([type="checkbox"], [type="radio"], [type="range"]), textarea, select';
-/** Elements that space presses. */
+/** Selector for elements that the space key activates. */
 const buttons = 'button, summary, [type="checkbox"], [type="radio"], [role="button"]';
 
-/** Listens for the keys of the list that `?` shows. Answers with a function that ends it. */
+/** Installs the keyboard shortcuts that the `?` dialog lists. Returns a function that removes them. */
 export function listenForKeys(screen: Screen): () => void {
-  // A click leaves the focus on its button. The next space is meant for the lab, and would press that button again.
+  // A click leaves the focus on its button. The next space should pause or resume the run, not press that
+  // button again.
   let isClicked = false;
-  // The last key that went down meant something here.
+  // Whether the last key press was handled as a shortcut.
   let isOurs = false;
   addEventListener('pointerdown', () => {
     isClicked = true;
   });
   const onKey = (event: KeyboardEvent): void => {
     if (event.key === 'Tab') isClicked = false;
-    // A key that is held acts once, but for the arrows, and stays with whoever had it first.
+    // Except for the arrows, a held key acts once. Its repeats are suppressed only if the first press was a
+    // shortcut.
     const isHeld = event.repeat && !event.key.startsWith('Arrow');
     if (!isHeld) isOurs = act(screen, event, isClicked);
-    // The browser presses a button at each repeat of Enter.
+    // The browser would activate the focused button on each repeat of Enter.
     if (!isOurs && !(isHeld && event.key === 'Enter')) return;
     event.preventDefault();
     event.stopPropagation();
   };
-  // Captured, so that the focused element doesn't act on the same key.
+  // Listen in the capture phase, so that the focused element does not also handle the key.
   addEventListener('keydown', onKey, { capture: true });
   return () => removeEventListener('keydown', onKey, { capture: true });
 }
 
-/** Whether the focused element has a use of its own for a key. */
+/** Returns whether the focused element handles this key itself. */
 function takesKey(focused: Element, key: string, isClicked: boolean): boolean {
   if (focused.matches(fields)) return true;
   if (key === ' ') return !isClicked && focused.matches(buttons);
   return key.startsWith('Arrow') && focused.matches('input');
 }
 
-/** Does what a key means here. False: the key is left to the focused element and the browser. */
+/**
+ * Performs the shortcut for a key press. Returns false if the key is left to the focused element and the
+ * browser.
+ */
 function act(screen: Screen, event: KeyboardEvent, isClicked: boolean): boolean {
   if (event.ctrlKey || event.metaKey || event.altKey) return false;
   const key = keyOf(event);
   const focused = document.activeElement ?? document.body;
   const { overlay } = screen;
-  // The browser would close the dialog, and say so later than the next key comes.
+  // Close the dialog here, because the browser's own `close` event can arrive after the next key press.
   if (key === 'Escape' && overlay.value !== null) {
     overlay.value = null;
     return true;
@@ -62,13 +67,13 @@ function act(screen: Screen, event: KeyboardEvent, isClicked: boolean): boolean 
   const isExercise = lab?.exercise?.value != null;
   const isRoom = screen.app.page.value === 'room' && !isExercise;
   const opens = key === '?' ? 'keys' : key === 'q' && isRoom && lab === null ? 'code' : null;
-  // Nothing acts behind a dialog. The key that opens it closes it.
+  // An open dialog blocks every shortcut except the one that toggles it.
   if (overlay.value !== null && overlay.value !== opens) return false;
   if (key === ' ') return (isRoom && togglePause(screen)) || focused.matches(buttons);
   if (opens !== null) overlay.value = overlay.value === null ? opens : null;
   else if (key === 't') setTheme(theme.value === 'dark' ? 'light' : 'dark');
   else if (key === 'l') screen.act(() => setLanguage(language.value === 'en' ? 'ko' : 'en'));
-  // An exercise has moves of its own.
+  // In a challenge, the digits select moves and `z` undoes one.
   else if (isExercise && lab.exercise !== null && /^[1-9z]$/.test(key))
     screen.act(() => (key === 'z' ? lab.undo() : lab.press(Number(key) - 1)));
   else if (!isRoom) return false;
@@ -78,7 +83,7 @@ function act(screen: Screen, event: KeyboardEvent, isClicked: boolean): boolean 
   else if (key === 'b') screen.stepBack();
   else if (key === 'w') screen.isTurned.value = !screen.isTurned.value;
   else if (key === 'c') {
-    // A panel would lie above it.
+    // An open panel would cover the command input.
     if (screen.view.value === 'stage') screen.showPanel(null);
     goToCommand();
   } else if (key === 'ArrowLeft' || key === 'ArrowRight') return step(screen, key === 'ArrowLeft' ? -1 : 1);
@@ -90,7 +95,10 @@ function act(screen: Screen, event: KeyboardEvent, isClicked: boolean): boolean 
   return true;
 }
 
-/** Korean input says ㅂ where q is pressed, or `Process` whatever is: there the key's place counts. */
+/**
+ * Returns the Latin key for an event. With a Korean input method, `key` is ㅂ for q, or always `Process`, so
+ * the physical key code is used instead.
+ */
 function keyOf({ key, code, shiftKey }: KeyboardEvent): string {
   if (key <= '~' && key !== 'Process') return key;
   if (code === 'Space') return ' ';
@@ -105,7 +113,7 @@ function goToCommand(): void {
   field?.focus();
 }
 
-/** From the overview through all groups, and back to it. */
+/** Cycles from the overview through each group and back. Returns false if there are no groups. */
 function nextGroup(screen: Screen): boolean {
   const { groups } = screen;
   if (groups.length === 0) return false;

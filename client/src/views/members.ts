@@ -15,10 +15,13 @@ import { type Profile, profileOf, tintOf } from './protocols.js';
 import { type Screen, useScreen } from './screen.js';
 import { violationOf } from './stage/violation.js';
 
-/** A node's part in the log's votes: `joining` and `leaving` while two sets of voters overlap. */
+/**
+ * A node's role in the cluster's membership. `joining` and `leaving` apply during a change between two sets
+ * of voters.
+ */
 export type Standing = 'voter' | 'learner' | 'joining' | 'leaving';
 
-/** One node of the ring as the panels show it. */
+/** The data that the panels display for one node of the cluster. */
 export type Member = {
   readonly id: string;
   readonly name: string;
@@ -26,36 +29,42 @@ export type Member = {
   readonly tab: TabInfo | undefined;
   readonly look: Look;
   readonly standing: Standing;
-  /** Its revealed Byzantine behaviours. Empty if it is only proven Byzantine, after a violation. Null for all others, secret ones included. */
+  /**
+   * The node's revealed Byzantine strategies. Empty if the node is only proven Byzantine after a violation.
+   * Null for all other nodes, including secret Byzantine ones.
+   */
   readonly lie: readonly Strategy[] | null;
-  /** The ways in which it lied, as was revealed, and does no more. */
+  /** Revealed Byzantine strategies that the node no longer uses. */
   readonly lied: readonly Strategy[];
-  /** So many times as fast as it should its clock goes. */
+  /** The rate of the node's clock, where 1 is correct. */
   readonly clockRate: number;
   readonly isSelf: boolean;
-  /** The number in its disc: its reign, or of a broadcast how many it has delivered. */
+  /**
+   * The number shown in the node's disc: its epoch or, in a broadcast protocol, its count of delivered
+   * messages.
+   */
   readonly number: number;
-  /** The place of its reign's colour, from 1 on; 0: none. */
+  /** The 1-based index of the colour of the node's epoch, or 0 for no colour. */
   readonly tint: number;
-  /** How its protocol is drawn, and called. */
+  /** The display settings and terminology of the node's protocol. */
   readonly profile: Profile;
-  /** The sequence number that keeps it from executing more; null where nothing does. */
+  /** The missing sequence number that blocks the node from executing further commands, or null. */
   readonly lacks: number | null;
 };
 
-/** The nodes in the order of the ring, with how each looks now. */
+/** Returns the cluster's nodes in ring order, with their current display state. */
 export function useCluster(): readonly Member[] {
   return membersOf(useScreen());
 }
 
-/** The same outside of a view's rendering; reads signals. */
+/** Returns the cluster's nodes in ring order, for use outside a component. Reads signals. */
 export function membersOf(screen: Screen): readonly Member[] {
   const view = screen.store.panels.value;
   const nodes = screen.nodes.value;
   const status = screen.app.status.value;
   const known = { view, nodes, faults: screen.faults.value, kind: screen.kind, profile: screen.profile };
-  // The class is meant to find a Byzantine node itself, so proof alone marks one only after a violation. Asking for the verdict makes a
-  // page follow every trace, which only the cluster view does anyway.
+  // The class is meant to find a Byzantine node itself, so proof alone marks one only after a violation.
+  // Asking for the verdict makes a page follow every trace, which only the cluster view does anyway.
   const proven = screen.view.value === 'stage' ? (violationOf(screen)?.safety.leftOut ?? []) : [];
   return nodes.map((id) => {
     const member = memberOf(screen, known, id, standingOf(id, status));
@@ -64,7 +73,10 @@ export function membersOf(screen: Screen): readonly Member[] {
   });
 }
 
-/** The voters of a run, with how each looks by its summary, which every tab hears; reads signals. */
+/**
+ * Returns a group's voters, with display state taken from the summaries that every tab receives. Reads
+ * signals.
+ */
 export function membersIn(
   screen: Screen,
   group: Pick<GroupInfo, 'run' | 'voters' | 'faults' | 'protocol' | 'nodes'>,
@@ -97,7 +109,7 @@ function memberOf(screen: Screen, known: Known, id: string, standing: Standing):
   const { view, nodes, faults, kind, profile } = known;
   const node = view.nodes.get(id);
   const tab = screen.tab(id);
-  // What is known of a tab is of now.
+  // Tab information describes the present, so ignore it when showing an earlier time.
   const isPast = screen.store.past.shown.value !== null;
   const look = lookOf({
     node,
@@ -107,7 +119,7 @@ function memberOf(screen: Screen, known: Known, id: string, standing: Standing):
   });
   const delivered = Number(node?.observation?.detail['delivered'] ?? 0);
   const number = kind === 'broadcast' ? delivered : (node?.observation?.reign ?? 0);
-  // In an exercise there is nobody to keep a secret from.
+  // A challenge has a single user, so Byzantine nodes are never secret there.
   const isKnown = (screen.app.lab?.exercise ?? null) !== null;
   const revealed =
     screen.app.room.value?.liars.filter((liar) => liar.node === id && (liar.revealed || isKnown)) ?? [];
@@ -141,7 +153,7 @@ function standingOf(id: string, status: Status): Standing {
   return voters.includes(id) ? 'leaving' : 'joining';
 }
 
-/** A member's state in a few words: `leader · this tab`. */
+/** Returns a short description of a node's state, such as `leader · this tab`. */
 export function stateText(member: Member): string {
   const text = runStrings.value;
   const words = wordsOf(member.profile);
@@ -163,7 +175,7 @@ export function stateText(member: Member): string {
   const isRole = member.look === 'running' || member.look === 'candidate';
   const does = told !== '' ? told : isRole ? roleText : looks;
   const first = [does, ...lacks].join(' · ');
-  // A node that is cut off and follows nobody has more to say.
+  // For a partitioned node that is not a follower, also show its role.
   const more = member.look === 'cut' && role !== 'follower' && role !== 'backup' ? roleText : '';
   const named = (ways: readonly Strategy[]): string =>
     ways.map((strategy) => text.lies.strategies[strategy].name).join(', ');
@@ -176,13 +188,16 @@ export function stateText(member: Member): string {
   const lied = member.lied.length === 0 ? '' : text.lies.was(named(member.lied));
   const honest = lied === '' || member.lie !== null ? '' : text.lies.liedBefore;
   const clock = member.clockRate === 1 ? '' : text.faults.clock[member.clockRate < 1 ? 'isSlow' : 'isFast'];
-  // First: in a narrow label what comes last has no room.
+  // The Byzantine label comes first, because a narrow label truncates the end.
   return [lie, honest, first, clock, more, lied, changing, member.isSelf ? text.common.you : '']
     .filter((part) => part !== '')
     .join(' · ');
 }
 
-/** Where one value is chosen: what the node has promised and accepted, or, if it accepts nothing, what it has learned. */
+/**
+ * Describes what a single-decree Paxos acceptor has promised and accepted, or what a non-acceptor has
+ * learned.
+ */
 function ballotsText({ profile }: Member, observation: Observation): string {
   if (profile.record !== 'ballots') return '';
   const text = runStrings.value.ballots;
@@ -199,7 +214,7 @@ function lookText(look: Look, words: ProtocolWords): string {
   return look === 'stale-leader' ? words.staleLead : runStrings.value.look[look];
 }
 
-/** The nodes that have said yes to what it asks for, itself included. */
+/** Counts the votes that a candidate has received, including its own. */
 function yesOf({ votes }: Observation): number {
   return Object.values(votes ?? {}).filter((vote) => vote === 'yes').length;
 }

@@ -7,11 +7,11 @@ import { Root } from './Root.js';
 import { screenOf } from './screens.js';
 import { applyTheme, theme } from './theme.js';
 
-/** Shows an app in an element of the page, as it was left. Answers with a function that takes it away. */
+/** Renders an app into an element, restoring its previous UI state. Returns a function that unmounts it. */
 export function mount(app: App, element: Element): () => void {
   applyTheme(theme.peek());
   const screen = screenOf(app);
-  // Before anything is drawn: an effect would miss the keys of whoever is quicker than the first frame.
+  // Install the shortcuts before rendering, because an effect would miss keys pressed before the first frame.
   const endKeys = listenForKeys(screen);
   const show = (): void => render(<Root screen={screen} />, element);
   restoreLanguage().then(show, (cause: unknown) => {

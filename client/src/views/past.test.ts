@@ -7,7 +7,7 @@ import { reducers } from './reducers.js';
 
 afterEach(() => vi.useRealTimers());
 
-test('who comes after a cut, and goes back to it, sees it: the nodes have told of it', () => {
+test('shows a late joiner an earlier cut by reconstructing it from the nodes’ traces', () => {
   const past = new Past(() => undefined);
   past.begin('r', reducers.newRecording);
   const told = (wallMs: number, body: TraceBody): readonly TraceEvent[] =>
@@ -32,7 +32,7 @@ test('who comes after a cut, and goes back to it, sees it: the nodes have told o
   expect(shown(5_500)).toEqual([]);
 });
 
-test('a time that goes by again shows what it led to, up to its end; a moment alone does not', () => {
+test('shows the outcome event throughout a replay, but not when a single instant is shown', () => {
   vi.useFakeTimers();
   const past = new Past(() => undefined);
   past.begin('r', reducers.newRecording);
@@ -65,7 +65,7 @@ test('a time that goes by again shows what it led to, up to its end; a moment al
   expect(outcome()).toBeUndefined();
 });
 
-test('who hears at once what was long ago tells a crash at its time, before what came of it', () => {
+test('places a crash before the election that it caused when old events arrive in one batch', () => {
   const past = new Past(() => undefined);
   past.begin('r', reducers.newRecording);
   const at = (node: string, seq: number, wallMs: number, body: TraceBody): TraceEvent => ({

@@ -6,45 +6,45 @@ import { labAt, localOf, type ViewClock } from './model/clock.js';
 import type { Heard, Recording } from './model/recording.js';
 import type { ViewState } from './model/state.js';
 
-/** A moment that is shown in the place of now, on both clocks. */
+/** The state of a run at an earlier time, which is given both on this tab's clock and in cluster time. */
 export type PastView = {
   readonly view: ViewState;
   readonly faults: readonly ActiveFault[];
   readonly localMs: number;
   readonly labMs: number;
-  /** What the time that goes by again has led to; null where a moment alone is shown. */
+  /** The timeline event that the current replay leads up to, or null if a single instant is shown. */
   readonly outcome: Moment | null;
 };
 
 /** A run loaded from a recording: its final view, its end in cluster time, and all of its events. */
 export type FinishedRun = { readonly view: ViewState; readonly endMs: number; readonly of: Recording };
 
-/** Changes of the faults that are remembered. */
+/** Maximum number of changes to the active faults that are remembered. */
 const faultsMax = 500;
-/** Between two pictures of a time that goes by again. */
+/** Interval between the frames of a replay, in ms. */
 const replayEveryMs = 60;
 
-/** What was, of the run that is looked at: any moment of it can be shown, or a while go by again. */
+/** Records the displayed run, so that the UI can show its state at any earlier time or replay an interval. */
 export class Past {
-  /** Null while now is shown. */
+  /** The earlier state being displayed, or null while the view is live. */
   readonly shown: ReadonlySignal<PastView | null>;
   readonly #shown: Signal<PastView | null> = signal(null);
-  /** The recording that this page shows; null on a page with a cluster. */
+  /** The recording that this page shows, or null on a page with a live cluster. */
   readonly finished: Signal<FinishedRun | null> = signal(null);
   readonly #changed: () => void;
   #recording: { readonly run: string; readonly of: Recording } | null = null;
   #clock: ViewClock | null = null;
-  /** Which were on, from when on. */
+  /** The history of the active faults: each item applies from `localMs` onwards. */
   #faults: readonly { readonly localMs: number; readonly on: readonly ActiveFault[] }[] = [];
   #replay: ReturnType<typeof setInterval> | null = null;
 
-  /** `changed`: another moment is to be drawn. */
+  /** `changed` is called whenever the displayed time changes. */
   constructor(changed: () => void) {
     this.#changed = changed;
     this.shown = this.#shown;
   }
 
-  /** This run is looked at. Another than before has another past. */
+  /** Selects the run to record. Switching to a different run discards the previous history. */
   begin(run: string | null, newRecording: (run: string) => Recording): void {
     if (run === null || this.#recording?.run === run) return;
     if (this.finished.peek() === null) this.show(null);
@@ -52,9 +52,9 @@ export class Past {
   }
 
   /**
-   * Takes what the view of that run has come to, and the events that brought it there. Answers with clock and story as they should be
-   * where some of them came too late for that, as they do to who joins late. `isOneClock`: all nodes have this tab's; else nobody can say so exactly when one of them
-   * has gone.
+   * Records a batch of events and the view state that resulted from it. If events arrived out of order, as
+   * they do for a late joiner, returns the corrected clock and narration; otherwise returns null.
+   * `hasSharedClock` means that all nodes use this tab's clock, so that the time of a crash is known exactly.
    */
   record(
     before: ViewState,
@@ -66,7 +66,7 @@ export class Past {
     if (this.#recording?.run !== run) return null;
     this.#clock = clock;
     const { of } = this.#recording;
-    // At real time messages are too many to be told apart, and to be kept.
+    // At real-time speed there are too many messages to display individually or to store.
     const isKept = (event: TraceEvent): boolean =>
       event.run === run && (clock.pace < 1 || event.type === 'note' || kindOf(event) !== 'noise');
     const kept = events.filter(isKept);
@@ -76,31 +76,31 @@ export class Past {
     if (placedAnew === null && !(hasGoneLate && isOneClock)) return null;
     this.#clock = better;
     const shown = this.#shown.peek();
-    // Who opens a wall now hears only bit by bit what it is to show.
+    // A newly opened projector view receives the history gradually, so recompute the state that it displays.
     if (shown !== null && this.#replay === null && this.finished.peek() === null)
       this.#show(labAt(better, shown.localMs), shown.outcome);
     return { clock: better, story: of.viewAt(better, nowMs).story };
   }
 
-  /** All events of the run that is shown. */
+  /** All recorded events of the displayed run. */
   get heard(): readonly Heard[] {
     return (this.finished.peek() ?? this.#recording)?.of.heard ?? [];
   }
 
-  /** These faults are on from now on. */
+  /** Records the faults that are active from `localMs` onwards. */
   recordFaults(on: readonly ActiveFault[], localMs: number): void {
     this.#faults = [...this.#faults, { localMs, on }].slice(-faultsMax);
   }
 
-  /** Shows the run as it was at `labMs`; null: as it is now. */
+  /** Shows the run as it was at `clusterMs`, or returns to the live view if it is null. */
   show(labMs: number | null): void {
     this.#endReplay();
     this.#show(labMs);
   }
 
   /**
-   * Lets the time between two moments go by again, within `forMs` of a person's time, and stays at the second. Without `isToMoment` it leads to none of the
-   * story's.
+   * Replays the interval from `fromMs` to `toMs` over `durationMs` of real time, and then stays at its end.
+   * Pass false for `endsAtEvent` if the interval does not lead up to a timeline event.
    */
   replay(fromMs: number, toMs: number, forMs: number, isToMoment = true): void {
     this.#endReplay();
@@ -132,7 +132,7 @@ export class Past {
     this.#changed();
   }
 
-  /** The run that is looked at as it was then; null where nothing was heard. */
+  /** Returns the state of the displayed run at a cluster time, or null if nothing has been recorded. */
   #at(labMs: number): Pick<PastView, 'view' | 'localMs'> | null {
     const finished = this.finished.peek();
     const clock = finished?.view.clock ?? this.#clock;
@@ -143,7 +143,9 @@ export class Past {
   }
 }
 
-/** What was cut before this page knew of any faults, as the nodes tell it. */
+/**
+ * Reconstructs cut faults from the nodes' traces, for times before this page received the room's fault list.
+ */
 function cutsTold({ story }: ViewState): readonly ActiveFault[] {
   return story.cut.map(([from, to]) => ({
     id: `${from} ${to}`,

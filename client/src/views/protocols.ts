@@ -1,7 +1,10 @@
 import type { MessageInfo, Observation } from '@quorate/shared/core';
 import { runnableProtocols } from '@quorate/shared/facts';
 
-/** A message's shape says its kind. Raft's: what carries entries, what asks for votes, what carries a snapshot. */
+/**
+ * The shape with which a kind of message is drawn. In Raft, for example, shapes distinguish log entries, vote
+ * requests and snapshots.
+ */
 export type Shape =
   | 'entries'
   | 'ask'
@@ -13,28 +16,38 @@ export type Shape =
   | 'flag'
   | 'triangle';
 
-/** A protocol as the screen has to know it; its words stand in the strings under the same name. */
+/**
+ * The display settings for one protocol. `terminology` is the key of the protocol's terms in the UI strings.
+ */
 export type Profile = {
   readonly words: 'raft' | 'multi-paxos' | 'zab' | 'pbft' | 'paxos';
-  /** Results are shown as entries of a log, as sequence numbers with who agrees to each, or as ballots for one value. */
+  /**
+   * How results are displayed: as log entries, as PBFT sequence numbers with their votes, or as Paxos ballots
+   * for one value.
+   */
   readonly record: 'log' | 'slots' | 'ballots';
-  /** The cluster as a table: what stands in the columns between role and state. */
+  /** Returns a node's numeric columns in the cluster table, which appear between its role and its state. */
   readonly tableOf: (of: Observation) => readonly number[];
-  /** The timer that matters, on a node's arc; null: the one due next. */
+  /** The name of the timer drawn as an arc around each node, or null for whichever timer expires next. */
   readonly arcTimer: string | null;
-  /** Kinds that begin a phase of the agreement, which the space-time diagram names, with what they are about. */
+  /**
+   * The message kinds that begin a protocol phase, and whether the phase belongs to a sequence number or an
+   * epoch. The space-time diagram labels these phases.
+   */
   readonly phases: { readonly [kind: string]: 'sequence' | 'reign' };
-  /** Whether a reign begins with an election, whose time can be told beforehand. */
+  /** Whether an epoch begins with an election whose start time can be predicted from the timers. */
   readonly hasElections: boolean;
-  /** The first reign in which somebody can lead: it has the first colour. */
+  /** The first epoch that can have a leader. It gets the first colour. */
   readonly firstReign: 0 | 1;
-  /** Kinds by the names that their paper gives them, and what they are drawn as; all others as `entries`. */
+  /** The shape of each message kind, keyed by its name in the protocol's paper. The default is `entries`. */
   readonly shapes: { readonly [kind: string]: Shape };
-  /** Messages that are of no reign. */
+  /** The message kinds that belong to no epoch. */
   readonly ofNoReign: ReadonlySet<string>;
-  /** Kinds by which somebody comes to lead, or a ballot to its value. Bare answers to them need no name here. */
+  /**
+   * The message kinds of leader election or of Paxos phase 1. Responses without a payload need not be listed.
+   */
   readonly elects: ReadonlySet<string>;
-  /** Kinds that the legend shows, each with an example's fields, by the name of its text. */
+  /** The legend's items, each with the key of its label and a sample message to draw. */
   readonly legend: readonly { readonly text: string; readonly info: MessageInfo }[];
 };
 
@@ -220,7 +233,7 @@ const multiPaxos: Profile = {
   ],
 };
 
-/** The one table of what is drawn otherwise under which protocol. */
+/** The display profile of each protocol, keyed by protocol name. */
 const profiles: { readonly [protocol: string]: Profile } = {
   raft,
   'multi-paxos': multiPaxos,
@@ -229,7 +242,7 @@ const profiles: { readonly [protocol: string]: Profile } = {
   paxos,
 };
 
-/** Raft's line, for a protocol that has none in the table, and where nothing runs. */
+/** Returns a protocol's display profile. Falls back to Raft's if the protocol is null or has no profile. */
 export function profileOf(protocol: string | null): Profile {
   return profiles[protocol ?? ''] ?? raft;
 }
@@ -238,15 +251,15 @@ export function shapeOf(profile: Profile, kind: string): Shape {
   return profile.shapes[kind] ?? 'entries';
 }
 
-/** The place of a reign's colour among all, from 1 on; 0 is of no reign. */
+/** Returns the 1-based colour index of an epoch. Index 0 means no epoch. */
 export function tintOf({ firstReign }: Profile, reign: number): number {
   return reign + 1 - firstReign;
 }
 
-/** The same of a message. */
+/** Returns the colour index of a message's epoch, or 0 if the message belongs to no epoch. */
 export function messageTint(profile: Profile, { kind, reign }: MessageInfo): number {
   return profile.ofNoReign.has(kind) ? 0 : tintOf(profile, reign);
 }
 
-/** Protocols that the lobby offers. */
+/** The protocols that the lobby offers. */
 export const offered = runnableProtocols();

@@ -4,7 +4,10 @@ import type { Quorum } from '../story/index.js';
 import { isThere } from './model/waiting.js';
 import type { Screen } from './screen.js';
 
-/** Who votes in the run that is shown, and how many of them it takes. While the voters change: of the set that lacks its majority. */
+/**
+ * Returns the voters and the quorum size of the displayed run. During a membership change, it uses the set of
+ * voters that lacks a majority, if there is one.
+ */
 export function quorumOf(screen: Screen): Quorum {
   const status = screen.app.status.value;
   const there = new Set(screen.tabs.filter(isThere).map(({ id }) => id));

@@ -1,7 +1,10 @@
 import { Recording } from './model/recording.js';
 import { reduceRuns } from './model/reduce-runs.js';
 
-/** What makes pictures of trace events. A page that joins a room loads it with the screens that show them. */
+/**
+ * The functions that turn trace events into view state. They are loaded lazily with the run screens, after a
+ * page has joined a room.
+ */
 export const reducers = { reduceRuns, newRecording: (run: string): Recording => new Recording(run) };
 
 export type Reducers = typeof reducers;

@@ -13,7 +13,7 @@ beforeEach(() => {
   return () => vi.unstubAllGlobals();
 });
 
-/** A screen whose runs a test starts and stops, and whose commands it answers. */
+/** Creates a `Screen` over a fake app, in which the test starts and stops runs and answers commands. */
 function makeScreen() {
   const status = signal({ run: null, voters: [], takesPart: true } as unknown as ReturnType<
     App['status']['peek']
@@ -30,7 +30,7 @@ function makeScreen() {
     groups,
     quorate: { submit },
     onTrace: () => () => undefined,
-    look: (shown: Shown) => looks.push(shown),
+    setObserved: (shown: Shown) => looks.push(shown),
   };
   const look = (run: string | null): void => {
     status.value = { ...status.value, run };
@@ -44,7 +44,7 @@ function makeScreen() {
 
 const put = { op: 'put', path: '/a', value: 1 } as const;
 
-test('a jump ends with the look at its run: the next run is shown as it is now', () => {
+test('clears the trace jump and the selected entry when the next run starts', () => {
   const { screen, look } = makeScreen();
   screen.jumpedTo.value = { run: 'first', node: 'a', atMs: 7, said: '' };
   screen.chosenEntry.value = 3;
@@ -55,7 +55,7 @@ test('a jump ends with the look at its run: the next run is shown as it is now',
   expect(screen.chosenEntry.value).toBeNull();
 });
 
-test('answers of one run are none of the next, nor is what comes late', async () => {
+test('discards the command results of the previous run, including those that arrive late', async () => {
   const { screen, look, answers } = makeScreen();
   screen.submit(put);
   answers[0]?.(11);
@@ -72,7 +72,7 @@ test('answers of one run are none of the next, nor is what comes late', async ()
   expect([...screen.ownCommands.value.keys()]).toEqual([1]);
 });
 
-test('all nodes of a run are followed where they are shown: on the Stage, and beside one’s own node where it stands for what was broadcast', () => {
+test('follows all traces in the cluster view, and in the own-node view only for broadcast protocols', () => {
   const { screen, start, looks } = makeScreen();
   for (const view of ['lobby', 'stage', 'mine'] as const) screen.chosenView.value = view;
   start('gossip');
@@ -80,7 +80,7 @@ test('all nodes of a run are followed where they are shown: on the Stage, and be
   expect(looks.slice(-4)).toEqual(['run', 'own', 'run', 'own']);
 });
 
-test('nobody’s trace is followed while the overview of groups is shown', () => {
+test('follows no traces while the overview of groups is shown', () => {
   const { screen, groups, looks } = makeScreen();
   screen.chosenView.value = 'stage';
   expect(looks.at(-1)).toBe('run');
@@ -88,7 +88,7 @@ test('nobody’s trace is followed while the overview of groups is shown', () =>
   expect(looks.at(-1)).toBe('nothing');
 });
 
-test('the node selected in one run is not selected in the next', () => {
+test('clears the selected node when the next run starts', () => {
   const { screen, look } = makeScreen();
   screen.chosenNode.value = 'a';
   look(null);

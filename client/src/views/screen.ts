@@ -29,23 +29,23 @@ import type { Reducers } from './reducers.js';
 import { ViewStore, wallNowMs } from './store.js';
 import { showOnWalls } from './wall/replayed.js';
 
-/** The screens inside a room. */
+/** The names of the main screens inside a room. */
 export type View = 'lobby' | 'stage' | 'mine';
 
-/** The two halves of the Stage, of which a narrow laptop shows one. */
+/** The two panes of the cluster view. A narrow screen shows one at a time. */
 export const halves = ['cluster', 'written'] as const;
 export type Half = (typeof halves)[number];
 
-/** What was written: as one history, or what each node has of it; or what the class does with it. */
+/** The tabs of the log pane: the merged log, each node's log, the chat, and the shared activities. */
 export const recordViews = ['history', 'nodes', 'said', 'together'] as const;
 export type RecordView = (typeof recordViews)[number];
 
-/** Panels that come from the Stage's edge, one at a time, at the press of their button or of a node. */
+/** The side panels of the cluster view that have their own button. Only one panel is open at a time. */
 export const buttonPanels = ['messages', 'events', 'rules', 'votes', 'costs', 'leases'] as const;
 export type ButtonPanel = (typeof buttonPanels)[number];
 export type Panel = ButtonPanel | 'node';
 
-/** A command sent from this tab, and what it came to. */
+/** A command submitted from this tab, with its outcome. */
 export type Sent = {
   readonly key: number;
   readonly text: string;
@@ -55,18 +55,21 @@ export type Sent = {
     | { readonly type: 'error'; readonly message: string };
 };
 
-/** The last word that this tab has said to all, and what became of it. */
+/** The last message that this tab broadcast or proposed, with its outcome. */
 export type Said = {
   readonly text: string;
   readonly outcome:
     | { readonly type: 'waiting' }
-    /** In a log, `sequence` is its place. */
+    /** In a log-based protocol, `sequence` is the log index. */
     | { readonly type: 'said'; readonly sequence: number }
     | { readonly type: 'chosen'; readonly choice: Choice }
     | { readonly type: 'error'; readonly message: string };
 };
 
-/** What a command of a run of so many voters cost; `isElsewhere`: where it was asked for nobody led, which takes two messages more. */
+/**
+ * The measured cost of one command for a protocol and cluster size. `isViaFollower` means that it was
+ * submitted at a node other than the leader, which takes two more messages.
+ */
 export type CountedCost = {
   readonly protocol: string;
   readonly nodes: number;
@@ -74,7 +77,7 @@ export type CountedCost = {
   readonly cost: Cost;
 };
 
-/** An event of the trace to be looked at, with what is to be said of it. `atMs`: lab time of the panels' clock. */
+/** A trace event to jump to, with a description to display. `atMs` is in cluster time. */
 export type Jump = {
   readonly run: string;
   readonly node: string;
@@ -85,22 +88,30 @@ export type Jump = {
 const recordKey = 'quorate.record';
 const panelKey = 'quorate.panel';
 const overviewHash = '#overview';
-/** A class of one writes more behind the screen's name. */
+/** Matches the screen's name in the URL hash. The playground appends its own state after a `~`. */
 const screenInHash = /^[^~]*/;
 const sentKept = 5;
 const noCommands: ReadonlyMap<number, string> = new Map();
 const ownCommandsKept = 200;
-/** Below this width a student sees their own node first. */
+/** Below this width in pixels, a student sees their own node by default instead of the cluster view. */
 const narrowPx = 720;
 
-/** A person's choices on this screen, beside what the app tells. */
+/**
+ * The UI state of one page, such as the selected view and node, together with values derived from the `App`.
+ */
 export class Screen {
   readonly app: App;
   readonly store: ViewStore;
-  /** Null follows the room: the lobby until something runs, then the Stage (or one's own node on a phone). */
+  /**
+   * The view that the user selected. If null, the lobby is shown until a run starts, and then the cluster
+   * view (or the user's own node on a phone).
+   */
   readonly chosenView: Signal<View | null> = signal(viewOfHash());
   readonly chosenNode: Signal<string | null> = signal(null);
-  /** Whether the Stage shows all groups at once; null: as long as this tab is in none and has chosen none. */
+  /**
+   * Whether the cluster view shows the overview of all groups. If null, it does so when there are several
+   * groups and this tab is in none.
+   */
   readonly chosenOverview: Signal<boolean | null> = signal(screenHash() === overviewHash ? true : null);
   readonly overlay: Signal<'code' | 'keys' | 'refused' | 'evidence' | 'ask' | null> = signal(null);
   readonly half: Signal<Half> = signal('cluster');
@@ -108,40 +119,43 @@ export class Screen {
   readonly panel: Signal<Panel | null> = signal(remembered(panelKey, buttonPanels));
   readonly sent: Signal<readonly Sent[]> = signal([]);
   readonly said: Signal<Said | null> = signal(null);
-  /** This tab's own commands by their index in the log, as one would type them. */
+  /** The text of the commands submitted from this tab, keyed by log index. */
   readonly ownCommands: ReadonlySignal<ReadonlyMap<number, string>>;
-  /** Those that are on, or were at the moment that is shown. */
+  /** The faults that are active at the displayed time. */
   readonly faults: ReadonlySignal<readonly ActiveFault[]>;
   readonly #ownCommands: Signal<ReadonlyMap<number, string>> = signal(new Map());
-  /** The entry that is followed through the logs. */
+  /** The index of the log entry that is highlighted across all logs. */
   readonly chosenEntry: Signal<number | null> = signal(null);
-  /** The reported event that somebody has jumped to; null: the panels show what is now. */
+  /** The trace event that the user has jumped to, or null while the panels are live. */
   readonly jumpedTo: Signal<Jump | null> = signal(null);
-  /** How many of the refused entries somebody has looked at. */
+  /** The number of refused entries that the user has already seen. */
   readonly refusedSeen: Signal<number> = signal(0);
-  /** What a command costs, as it was last counted for each protocol in this room. */
+  /** The latest cost measurements for each protocol in this room. */
   readonly costs: Signal<readonly CountedCost[]> = signal([]);
-  /** The last error of an action, until the next action. */
+  /** The error from the last user action. The next action clears it. */
   readonly trouble: Signal<string | null> = signal(null);
-  /** What everybody is asked; null: nothing. */
+  /** The room's current poll, or null. */
   readonly question: ReadonlySignal<QuestionInfo | null>;
-  /** The question whose answer somebody here has seen, and is done with. */
+  /** The serial number of the last poll whose result the user has dismissed. */
   readonly answerSeen: Signal<number> = signal(0);
-  /** What the reports of all nodes say of each rule, as far as they are known here; null where there is none to hold them to. */
+  /**
+   * The status of each invariant, according to the node reports that this tab has received. Null if the run
+   * has no invariants.
+   */
   readonly safety: ReadonlySignal<Safety | null>;
-  /** The name of the story that is told; null: none, or one without a name. */
+  /** The name of the running scenario, or null if there is none or it is unnamed. */
   readonly story: Signal<string | null> = signal(null);
-  /** The run that was on when this tab came, until somebody here has read what had happened in it. */
+  /** The run that was in progress when this tab joined. Reset to null when the user dismisses the recap. */
   readonly missed: Signal<{ readonly run: string; readonly cameMs: number } | null> = signal(null);
-  /** Somebody has turned this tab into the wall. */
+  /** Whether the user has switched this tab to the projector view. */
   readonly isTurned: Signal<boolean> = signal(false);
   readonly #names: ReadonlySignal<ReadonlyMap<string, string>>;
   readonly view: ReadonlySignal<View>;
   readonly isOverview: ReadonlySignal<boolean>;
   readonly node: ReadonlySignal<string | null>;
-  /** The same while its panel is there. */
+  /** The selected node while its inspector panel is open, or null otherwise. */
   readonly pressed: ReadonlySignal<string | null>;
-  /** Members of the cluster, voters first, in the order in which the ring shows them. */
+  /** The ids of the cluster's nodes in ring order, voters first. */
   readonly nodes: ReadonlySignal<readonly string[]>;
   #endStory: (() => void) | null = null;
   #keys = 0;
@@ -159,7 +173,7 @@ export class Screen {
       return new Map(this.tabs.map(({ id }, i) => [id, short[i] ?? '']));
     });
     this.safety = computed(() => {
-      // The verdict follows the reports, which change this view.
+      // Subscribe to the view state, because it changes whenever a new report can change the verdict.
       void this.store.panels.value;
       void app.room.value;
       const { run } = app.status.value;
@@ -172,11 +186,12 @@ export class Screen {
       if (groups.length === 0) return false;
       return this.chosenOverview.value ?? (groups.length > 1 && !groups.some((group) => group.own));
     });
-    // What was broadcast stands side by side for all nodes, on one's own node's screen, too.
+    // Decide which traces to follow. A broadcast protocol shows all nodes' deliveries even on the user's own
+    // node view.
     const shown = computed(() => {
-      // What happens has to answer what this tab has asked, whatever it looks at.
+      // The tab that owns a closed poll needs every trace to resolve it, whichever view it shows.
       if (this.hasAsked && this.question.value?.phase === 'closed') return 'run';
-      // Summaries say all that stands in the overview.
+      // The overview needs only the node summaries.
       if (this.view.value === 'stage') return this.isOverview.value ? 'nothing' : 'run';
       if (this.view.value !== 'mine') return 'nothing';
       return this.kind === 'broadcast' || this.isLate ? 'run' : 'own';
@@ -185,19 +200,19 @@ export class Screen {
     const hasCome = computed(() => (app.room.value?.version ?? 0) > 0);
     effect(() => {
       if (!hasCome.value) return;
-      // The signal of the status is a moment behind the room's.
+      // Read the status from the API, because the status signal updates slightly later than the room signal.
       const run = untracked(() => (this.isHost || app.watching ? null : app.quorate.status().run));
       this.missed.value = run === null ? null : { run, cameMs: wallNowMs() };
     });
     this.#followGroups();
     this.#followRuns();
-    // Another group's log has other commands at the same places.
+    // Another group's log has different commands at the same indexes.
     this.ownCommands = computed(() => (app.status.value.takesPart ? this.#ownCommands.value : noCommands));
     this.nodes = computed(() => {
       const { voters, incoming, learners } = app.status.value;
       const seen = [...this.store.panels.value.nodes.keys()].sort();
       if (voters.length === 0) return seen;
-      // Everybody takes part in a broadcast or learns what is decided, with a vote or without.
+      // Non-voters also take part in a broadcast and learn a chosen value.
       if (this.kind !== 'log') return [...new Set([...voters, ...seen])];
       return [...new Set([...voters, ...incoming, ...learners])];
     });
@@ -215,18 +230,21 @@ export class Screen {
     return this.app.room.value?.tabs ?? [];
   }
 
-  /** The groups that run; none where one run is the whole room's. */
+  /** The running groups. Empty if the whole room shares one run. */
   get groups(): readonly GroupInfo[] {
     return this.app.groups.value;
   }
 
-  /** Tabs that have no part in what runs but to ask it for something. Who is in another group, or in none, is nobody's client. */
+  /**
+   * The tabs that only submit commands to the run. Empty while groups are running, because a group has no
+   * outside clients.
+   */
   get clients(): readonly string[] {
     if (this.groups.length > 0) return [];
     return eligible(this.tabs).flatMap(({ id }) => (this.nodes.value.includes(id) ? [] : [id]));
   }
 
-  /** The group that this tab's node takes part in. */
+  /** The group that this tab's node belongs to, if any. */
   get ownGroup(): GroupInfo | undefined {
     return this.groups.find((group) => group.own);
   }
@@ -235,18 +253,21 @@ export class Screen {
     return this.tabs.find((tab) => tab.self);
   }
 
-  /** This screen is for the whole class: nothing secret stands on it, and nothing to press. */
+  /** Whether this page is a projector view, which shows no secrets and no controls. */
   get isWall(): boolean {
     return this.app.watching || this.isTurned.value;
   }
 
-  /** The question that stands is this tab's. */
+  /** Whether this tab started the current poll. */
   get hasAsked(): boolean {
     const { self } = this;
     return self !== undefined && this.question.value?.by === self.id;
   }
 
-  /** A question has the screen for itself: on a wall until the lab goes on, else until its answer was seen. */
+  /**
+   * Whether the poll fills the screen. A projector view shows it until it closes, and a student's tab until
+   * the result is dismissed.
+   */
   get isAsked(): boolean {
     const question = this.question.value;
     if (question === null) return false;
@@ -258,58 +279,64 @@ export class Screen {
     return this.app.room.value?.host ?? false;
   }
 
-  /** This tab may drive the lab: as host, as co-host, or since students may do everything. */
+  /**
+   * Whether this tab may control the cluster, either as host or co-host or because students have that
+   * permission.
+   */
   get mayDrive(): boolean {
     return this.app.room.value?.mayDrive ?? false;
   }
 
-  /** This tab may say who is called what, who has to go, and what students may do. */
+  /** Whether this tab may rename and remove tabs and change the students' permissions. */
   get mayManage(): boolean {
     const room = this.app.room.value;
     return room !== null && (room.host || room.coHost);
   }
 
-  /** A run is on in the room, whether or not this tab's node takes part in it: it may have crashed. */
+  /** Whether a run is in progress, even if this tab's node has crashed or takes no part in it. */
   get isOn(): boolean {
     return this.app.status.value.run !== null;
   }
 
-  /** The run that is shown: what is pressed is meant for it, even where it stops at that very moment. */
+  /**
+   * The id of the displayed run. Actions pass it explicitly, so that they cannot affect another run if this
+   * one has just stopped.
+   */
   get run(): string | undefined {
     return this.app.status.value.run ?? undefined;
   }
 
-  /** The kind of the protocol that runs; a log where nothing runs. */
+  /** The kind of the running protocol, or `'log'` if nothing is running. */
   get kind(): ProtocolKind {
     return findFacts(this.app.status.value.protocol ?? '')?.kind ?? 'log';
   }
 
-  /** What runs is made to put up with nodes that lie. */
+  /** Whether the running protocol tolerates Byzantine nodes. */
   get bearsLiars(): boolean {
     return findFacts(this.app.status.value.protocol ?? '')?.bears.liars !== undefined;
   }
 
-  /** Whether voters and leader can be changed while the protocol runs. */
+  /** Whether the running protocol supports changing its voters and leader. */
   get reconfigures(): boolean {
     return findFacts(this.app.status.value.protocol ?? '')?.voters.canChange ?? false;
   }
 
-  /** How what runs is drawn. */
+  /** The display profile of the running protocol. */
   get profile(): Profile {
     return profileOf(this.app.status.value.protocol);
   }
 
-  /** What everybody can say by one press. */
+  /** The preset messages that users can submit with one press. */
   get words(): Words {
     return this.app.room.value?.words ?? strings.value.control.words;
   }
 
-  /** Something may have happened that nobody here has seen, or read of. */
+  /** Whether this tab joined the displayed run late and the user has not yet dismissed the recap. */
   get isLate(): boolean {
     return this.missed.value !== null && this.missed.value.run === this.run;
   }
 
-  /** This tab may write words of its own, and commands. */
+  /** Whether this tab may type its own messages and commands instead of choosing presets. */
   get mayType(): boolean {
     return this.words.typing || this.mayManage;
   }
@@ -322,7 +349,7 @@ export class Screen {
     return this.tabs.find((tab) => tab.id === id);
   }
 
-  /** A tab's name, as short as it can be without being another one's. */
+  /** Returns the shortest form of a tab's name that is unique in the room. */
   nameOf(id: string): string {
     return this.#names.value.get(id) ?? id.slice(0, 6);
   }
@@ -337,14 +364,17 @@ export class Screen {
     );
   }
 
-  /** Shows one group on the Stage, or, where it is null, all of them at once. */
+  /** Shows one group in the cluster view, or the overview of all groups if `run` is null. */
   showGroup(run: string | null): void {
     this.chosenOverview.value = run === null;
     if (run !== null) this.#look(run);
     this.show('stage');
   }
 
-  /** Another story is told now, which ends by this; null: none is told any more. */
+  /**
+   * Ends the current scenario and registers the next one with its clean-up function `end`. Pass null for no
+   * scenario.
+   */
   storyTold(end: (() => void) | null, story: string | null = null): void {
     this.#endStory?.();
     this.#endStory = end;
@@ -353,20 +383,23 @@ export class Screen {
 
   #followGroups(): void {
     effect(() => {
-      // One's own node is in one's own group, whichever was looked at last.
+      // The own-node view always shows this tab's group, whichever group was viewed last.
       const own = this.ownGroup;
       if (this.view.value === 'mine' && own?.shown === false) untracked(() => this.#look(own.run));
     });
     const areOn = computed(() => this.groups.length > 0);
     let wereOn = false;
     effect(() => {
-      // A choice among these says nothing of the next ones.
+      // Reset the choice when the groups stop, so that it does not apply to later groups.
       if (wereOn && !areOn.value) this.chosenOverview.value = null;
       wereOn = areOn.value;
     });
   }
 
-  /** The looks and answers of one run say nothing of the next; they stay while that run has only stopped. */
+  /**
+   * Resets selections and command results when the next run starts. They stay visible after a run has merely
+   * stopped.
+   */
   #followRuns(): void {
     onNext(
       () => this.app.status.value.run,
@@ -387,7 +420,7 @@ export class Screen {
     );
   }
 
-  /** The run in which this tab's commands go. */
+  /** Returns the id of the run that receives this tab's commands. */
   #ownRun(): string | null {
     return this.groups.length === 0 ? this.app.status.value.run : (this.ownGroup?.run ?? null);
   }
@@ -397,26 +430,26 @@ export class Screen {
     this.act(async () => this.app.quorate.groups.show(run));
   }
 
-  /** Chooses how the Stage shows what was written, and remembers it. */
+  /** Selects a tab of the log pane and persists the choice. */
   showRecord(view: RecordView): void {
     this.record.value = view;
     remember(recordKey, view);
   }
 
-  /** Opens a panel at the Stage's edge, or closes the one that is there, and remembers it. */
+  /** Opens a side panel, or closes the open one if `panel` is null, and persists the choice. */
   showPanel(panel: Panel | null): void {
     this.panel.value = panel;
     remember(panelKey, panel);
   }
 
-  /** Somebody has pressed a node: it is chosen, and its panel is there until it is pressed again. */
+  /** Selects a node and opens its inspector panel, or closes the panel if it already shows that node. */
   press(node: string): void {
     const isOpen = this.pressed.value === node;
     this.chosenNode.value = node;
     if (!this.app.watching) this.showPanel(isOpen ? null : 'node');
   }
 
-  /** Why what only the host may do is off for this tab; null where it is on. */
+  /** Returns why host-only controls are disabled in this tab, or null if they are enabled. */
   hostOnly(): string | null {
     if (this.mayDrive) return null;
     const text = strings.value;
@@ -424,22 +457,28 @@ export class Screen {
     return host === undefined ? text.errors['not-host'] : text.common.onlyHost(host.name);
   }
 
-  /** Why nothing can be done to the lab from what is shown, or null. */
+  /** Returns why the cluster controls are disabled, or null if they are enabled. */
   labOff(): string | null {
     return this.pastOff() ?? this.hostOnly();
   }
 
-  /** What is shown was before: nothing can be done there. */
+  /**
+   * Returns the reason for disabling controls while an earlier time is displayed, or null while the view is
+   * live.
+   */
   pastOff(): string | null {
     return this.store.past.shown.value === null ? null : strings.value.common.isPast;
   }
 
-  /** The last command submitted here and its outcome. Null while an earlier moment is shown, which may precede it. */
+  /**
+   * The last message submitted from this tab and its outcome. Null while an earlier time is shown, which may
+   * precede it.
+   */
   get saidShown(): Said | null {
     return this.store.past.shown.value === null ? this.said.value : null;
   }
 
-  /** Why nothing can be sent from this tab, or null. */
+  /** Returns why this tab cannot submit commands, or null if it can. */
   sendOff(): string | null {
     const text = strings.value;
     const pastOff = this.pastOff();
@@ -455,7 +494,7 @@ export class Screen {
     return this.app.status.value.running ? null : text.common.crashed;
   }
 
-  /** Runs an action; an error is shown, in the language of the screen. */
+  /** Runs a user action and displays any error in the UI's language. */
   act(action: () => Promise<unknown>): void {
     this.trouble.value = null;
     this.actInBackground(action);
@@ -469,21 +508,24 @@ export class Screen {
     });
   }
 
-  /** Another count of the same takes the place of the one before. */
+  /** Stores a cost measurement, replacing any earlier one for the same configuration. */
   keepCost(counted: CountedCost): void {
     const isOther = ({ protocol, nodes, isElsewhere }: CountedCost): boolean =>
       protocol !== counted.protocol || nodes !== counted.nodes || isElsewhere !== counted.isElsewhere;
     this.costs.value = [...this.costs.value.filter(isOther), counted];
   }
 
-  /** Shows a moment of the past, on every wall, too, unless one only looks for it. The lab stands still meanwhile, where this tab may say so. */
+  /**
+   * Shows the run at an earlier cluster time, and pauses it if this tab has permission. Projector views
+   * follow unless `isSearching` is set.
+   */
   goBack(labMs: number, isSearching = false): void {
     if (!isSearching) showOnWalls(this, { fromMs: labMs, toMs: labMs, forMs: 1 });
     this.#standStill();
     this.store.past.show(labMs);
   }
 
-  /** The moment before the one that is shown, in its place in the story; null for none. */
+  /** Returns the index of the timeline event before the displayed time, or null if there is none. */
   momentBefore(): number | null {
     return momentBefore(this.store.told.value.story.moments, this.store.past.shown.value?.labMs ?? null);
   }
@@ -493,7 +535,7 @@ export class Screen {
     if (before !== null) this.goBack(timeOf(this.store.told.peek().story.moments, before, 0));
   }
 
-  /** Shows once more, slowly, what led to a moment. */
+  /** Replays the time that led up to a timeline event in slow motion, here and on projector views. */
   replay(replay: Replay): void {
     this.#standStill();
     this.store.past.replay(replay.fromMs, replay.toMs, replay.forMs);
@@ -508,7 +550,7 @@ export class Screen {
     }
   }
 
-  /** Shows what is now again, and has the lab go on where it stood still for the past. */
+  /** Returns to the live view, and resumes the run if it was paused to show an earlier time. */
   goToNow(): void {
     showOnWalls(this, null);
     this.jumpedTo.value = null;
@@ -518,7 +560,7 @@ export class Screen {
     this.#isPausedForPast = false;
   }
 
-  /** Pauses the lab, or lets it go on. Asks what it does now: what is drawn may be a quarter of a second old. */
+  /** Pauses or resumes the run. It queries the current status, because the rendered one may be 250 ms old. */
   togglePause(): void {
     const { quorate } = this.app;
     this.act(() => (quorate.status().paused ? quorate.resume(this.run) : quorate.pause(this.run)));
@@ -542,11 +584,11 @@ export class Screen {
     );
   }
 
-  /** Says a word to all, or proposes it where one alone is chosen. */
+  /** Broadcasts a message, or proposes it as the value in single-decree Paxos. */
   say(text: string): void {
     const first: Said = { text, outcome: { type: 'waiting' } };
     const settle = (outcome: Said['outcome']): void => {
-      // Another word has been said since, or another run has begun.
+      // Ignore the outcome if another message has been sent or another run has started since.
       if (this.said.value === first) this.said.value = { text, outcome };
     };
     this.said.value = first;
@@ -578,7 +620,7 @@ export class Screen {
   }
 }
 
-/** Calls `then` each time when there is another run than the last one. */
+/** Calls `then` whenever a different run starts. */
 function onNext(runOf: () => string | null, then: () => void): void {
   let last: string | null = null;
   effect(() => {
@@ -592,17 +634,23 @@ function onNext(runOf: () => string | null, then: () => void): void {
 const ScreenContext = createContext<Screen | null>(null);
 export const ScreenProvider = ScreenContext.Provider;
 
-/** The screen that a view is part of. */
+/** Returns the enclosing `Screen`. Throws if called outside a `ScreenProvider`. */
 export function useScreen(): Screen {
   const screen = useContext(ScreenContext);
-  if (screen === null) throw new Error('a view stands outside of its ScreenProvider');
+  if (screen === null) throw new Error('useScreen() must be called inside a ScreenProvider.');
   return screen;
 }
 
-/** Calls that scripts are told of; people have a button for them. */
+/**
+ * Matches the API call that an error message suggests to scripts. The UI removes it, because users have a
+ * button instead.
+ */
 const callOfScripts = /: quorate\.[\w.]+\(\)(?=\.$)/;
 
-/** An error in the language of the screen; in English the error's own message says more than its code. */
+/**
+ * Returns the text of an error in the UI's language. In English it prefers the error's own message, which is
+ * more specific than the text for its code.
+ */
 export function errorText(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error);
   const code = typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : '';
@@ -625,7 +673,7 @@ function viewOfHash(): View | null {
   return hash === 'lobby' || hash === 'stage' || hash === 'mine' ? hash : null;
 }
 
-/** What was chosen on this screen before, if it is one of these. */
+/** Returns the value persisted under `key` if it is one of `choices`, or null otherwise. */
 function remembered<Choice extends string>(key: string, choices: readonly Choice[]): Choice | null {
   const kept = recall(key);
   return choices.find((choice) => choice === kept) ?? null;

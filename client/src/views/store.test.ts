@@ -18,7 +18,7 @@ const envelope = {
   wallMs: 1,
 };
 const good: TraceEvent = { ...envelope, seq: 1, type: 'started', recovered: false };
-/** As no schema lets it through: what a bug of ours might make. */
+/** An event that the schema would reject, which stands in for the result of a bug. */
 const broken = {
   ...envelope,
   seq: 2,
@@ -39,7 +39,7 @@ beforeEach(() => {
   };
 });
 
-/** Ends in another turn of the event loop, whatever the timers say. */
+/** Resolves in a later task of the event loop, even with fake timers. */
 const turn = (): Promise<void> =>
   new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
@@ -50,7 +50,7 @@ const turn = (): Promise<void> =>
     port1.postMessage(null);
   });
 
-/** A store whose frames a test draws one by one. */
+/** Creates a store whose animation frames the test triggers one at a time. */
 function makeStore(loaded = signal<Reducers | null>(reducers)) {
   const reported: unknown[] = [];
   let tell: (events: readonly TraceEvent[]) => void = () => undefined;
@@ -69,7 +69,7 @@ function makeStore(loaded = signal<Reducers | null>(reducers)) {
   const draw = async (): Promise<void> => {
     vi.advanceTimersByTime(1_000);
     for (const run of frames.splice(0)) run();
-    // What says that a picture is done is a message: it has come after two more turns of the event loop.
+    // The end of a frame is signalled by a posted message, which arrives within two tasks.
     for (let i = 0; i < 2; i += 1) await turn();
   };
   const look = (run: string): void => {
@@ -78,9 +78,9 @@ function makeStore(loaded = signal<Reducers | null>(reducers)) {
   return { store, room, reported, draw, look, tell: (...events: TraceEvent[]) => tell(events) };
 }
 
-test('a painter that fails is reported once, and the others go on in every frame', async () => {
+test('reports a failing painter once and keeps calling the other painters', async () => {
   const { store, reported, draw } = makeStore();
-  const failure = new Error('a bug of a painter');
+  const failure = new Error('simulated painter failure');
   store.onFrame(() => {
     throw failure;
   });
@@ -91,7 +91,7 @@ test('a painter that fails is reported once, and the others go on in every frame
   expect(reported).toEqual([failure]);
 });
 
-test('a painter that fails anew after it went well is reported anew', async () => {
+test('reports a painter again if it fails after a successful frame', async () => {
   const { store, reported, draw } = makeStore();
   let frame = 0;
   store.onFrame(() => {
@@ -102,7 +102,7 @@ test('a painter that fails anew after it went well is reported anew', async () =
   expect(reported).toEqual([new Error('frame 1'), new Error('frame 3')]);
 });
 
-test('events that can’t be reduced are lost alone: the next ones are shown', async () => {
+test('drops a batch of events that cannot be reduced and still shows later ones', async () => {
   const { store, reported, draw, tell } = makeStore();
   const painted: Frame[] = [];
   store.onFrame((frame) => painted.push(frame));
@@ -114,7 +114,7 @@ test('events that can’t be reduced are lost alone: the next ones are shown', a
   expect(painted.at(-1)?.view.nodes.get('n1')).toMatchObject({ lab: 'running' });
 });
 
-test('events that come before the screens of a run are shown once those are there', async () => {
+test('queues events until the reducers have loaded and then shows them', async () => {
   const loaded = signal<Reducers | null>(null);
   const { store, draw, tell } = makeStore(loaded);
   tell(good);
@@ -125,7 +125,7 @@ test('events that come before the screens of a run are shown once those are ther
   expect(store.now.value.nodes.get('n1')).toMatchObject({ lab: 'running' });
 });
 
-test('a node whose tab was removed from the room has gone down, though no list tells of it', async () => {
+test('shows a node as crashed after its tab is removed from the room', async () => {
   const { store, room, draw, tell } = makeStore();
   const withTabs = (...ids: readonly string[]): RoomInfo => {
     const tabs = ids.map((id) => ({ id, presence: 'here', lab: 'running' }));
@@ -140,7 +140,7 @@ test('a node whose tab was removed from the room has gone down, though no list t
   expect([...store.panels.value.nodes.values()]).toMatchObject([{ lab: 'crashed' }, { lab: 'running' }]);
 });
 
-test('shows another run as it is by now, as soon as it is looked at', async () => {
+test('shows the current state of another run as soon as it is selected', async () => {
   const { store, draw, tell, look } = makeStore();
   tell(good, { ...good, node: 'n2', run: 'other' });
   await draw();
@@ -154,7 +154,7 @@ test('shows another run as it is by now, as soon as it is looked at', async () =
   expect([...store.panels.value.nodes.keys()]).toEqual(['n2', 'n3']);
 });
 
-test('rests after a picture, and the longer the faster the lab runs; what comes meanwhile is drawn then', async () => {
+test('idles longer between frames at higher speeds and then draws the queued events', async () => {
   for (const [pace, rests] of [
     [1, true],
     [0.01, false],
@@ -176,7 +176,7 @@ test('rests after a picture, and the longer the faster the lab runs; what comes 
   }
 });
 
-test('draws each moment once, whatever calls for a picture of it, and none while nothing moves', async () => {
+test('draws one frame for several requests, and stops drawing while the run is paused', async () => {
   const { store, draw, tell } = makeStore();
   const painted: Frame[] = [];
   store.onFrame((frame) => painted.push(frame));
@@ -189,7 +189,7 @@ test('draws each moment once, whatever calls for a picture of it, and none while
   expect(new Set(painted.map(({ nowMs }) => nowMs)).size).toBe(painted.length);
   expect(painted).toHaveLength(8);
   tell({ ...good, seq: 9, type: 'pace', pace: 1, paused: true } as TraceEvent);
-  // The last marks fade.
+  // Let the last markers fade.
   for (let i = 0; i < 8; i += 1) await draw();
   const still = painted.length;
   for (let i = 0; i < 8; i += 1) await draw();

@@ -13,7 +13,10 @@ import { isThere } from './model/waiting.js';
 import { Past } from './past.js';
 import type { Reducers } from './reducers.js';
 
-/** One animation frame: the state, and the instant that all panels show. `outcome`: what a time that goes by again has led to. */
+/**
+ * The input for drawing one animation frame: the view state and the displayed time. During a replay,
+ * `outcome` is the timeline event that it leads up to.
+ */
 export type Frame = {
   readonly view: ViewState;
   readonly nowMs: number;
@@ -21,55 +24,62 @@ export type Frame = {
   readonly outcome: Moment | null;
 };
 
-/** Panels made of elements change at most this often; what moves is drawn each frame. */
+/** Minimum interval between updates of the DOM panels, in ms. Animations are drawn on every frame. */
 const panelsEveryMs = 100;
-/** Events waiting for a frame, beyond which they are reduced at once: a hidden tab has no frames. */
+/**
+ * Number of queued events above which they are reduced immediately, because a hidden tab gets no animation
+ * frames.
+ */
 const pendingMax = 4000;
 /**
- * A node that handles more messages than can be told is busy, and what draws here may be the same machine: then a
- * picture four times a second is all that a person can read anyhow.
+ * Interval between frames while nodes drop trace events under load, in ms. Such a node may share this
+ * machine, and four frames a second are as many as a user can read.
  */
 const crowdedEveryMs = 250;
 const crowdedForMs = 1000;
-/** While paused nothing moves but marks that fade. */
+/** While the run is paused, drawing stops this many ms after the last event, once the markers have faded. */
 const stillAfterMs = 3000;
-/** A page that was loaded anew finds the others again: until then they are not gone. Less than `stillAfterMs`, or a paused lab would hide who is. */
+/**
+ * How long a reloaded page waits for its peers to reconnect before it shows them as down, in ms. It must be
+ * less than `idleAfterMs`, or a paused run would never show them as down.
+ */
 const linksWithinMs = 2000;
 
 /**
- * Takes an app's trace events, reduces them once a frame, and tells whoever draws. `panels` is the state of the run that is
- * looked at: as it is shown, now (as of at most `panelsEveryMs` ago) or at a moment of the past. `now` is the same, whatever is shown.
+ * Reduces an app's trace events to view state once per animation frame and notifies the painters. `panels` is
+ * the state of the displayed run at the displayed time, which may be in the past. `now` is always the live
+ * state. Both are at most `panelUpdateIntervalMs` old.
  */
 export class ViewStore {
   readonly panels: ReadonlySignal<ViewState>;
   readonly now: ReadonlySignal<ViewState>;
   readonly past = new Past(() => this.stir());
-  /** The run that the line of moments tells of: the current one, or the one loaded from a recording. */
+  /** The state from which the timeline is drawn: the live run, or the whole run if a recording is loaded. */
   readonly told: ReadonlySignal<ViewState>;
   readonly #now = signal(emptyView(null));
   readonly #app: App;
   readonly #reducers: ReadonlySignal<Reducers | null>;
   readonly #painters = new Set<(frame: Frame) => void>();
   #views: RunViews = new Map();
-  /** The view of the run that is looked at; the last one's when it has stopped. */
+  /** The state of the displayed run, or of the last run after it has stopped. */
   #view = emptyView(null);
   #shown: RunId | null = null;
   #pending: TraceEvent[] = [];
   readonly #budget = new DrawBudget(() => this.#drawn());
   readonly #guard: Guard;
   #armed = false;
-  /** Another picture is wanted once the one that is being drawn is done. */
+  /** Whether another frame was requested while the current one is being drawn. */
   #isNextDue = false;
   #panelsAtMs = 0;
   #crowdedUntilMs = 0;
-  /** When something last happened, whose marks may still be fading. */
+  /** The time of the last event, whose markers may still be fading. */
   #stirredAtMs = 0;
   #roomSeen: RoomInfo | null = null;
   readonly #met = new Set<string>();
-  /** When this page first knew of a room. */
+  /** When this page first received the room's list of tabs. */
   #cameAtMs: number | null = null;
 
-  /** Events wait for as long as `reducers` is null. */
+  /** Events are queued for as long as `reducers` is null. */
   constructor(app: App, reducers: ReadonlySignal<Reducers | null>, guard = new Guard()) {
     this.#app = app;
     this.#reducers = reducers;
@@ -80,12 +90,14 @@ export class ViewStore {
     app.onTrace((events) => this.#take(events));
     const shown = computed(() => app.status.value.run);
     effect(() => {
-      // Another run is looked at, of which nobody may have anything to tell.
+      // Redraw when the displayed run changes, because the new run may emit no events.
       if (reducers.value !== null && shown.value !== this.#shown) this.#arm();
     });
   }
 
-  /** Calls `painter` in animation frames, as many as there is time for. Answers with a function that ends it. */
+  /**
+   * Calls `painter` on animation frames, as often as the draw budget allows. Returns an unsubscribe function.
+   */
   onFrame(painter: (frame: Frame) => void): () => void {
     this.#painters.add(painter);
     this.#arm();
@@ -95,22 +107,25 @@ export class ViewStore {
     };
   }
 
-  /** Draws once more even when the lab stands still: something else of the picture is another. */
+  /** Requests a frame even if the run is paused, because something other than the trace has changed. */
   stir(): void {
     this.#arm();
   }
 
-  /** Lab time of what is shown, on the clock that all panels share. */
+  /** Returns the displayed time in cluster time, which all panels share. */
   labNowMs(): number {
     return this.past.shown.peek()?.labMs ?? this.liveMs();
   }
 
-  /** Lab time now, whatever is shown; of a recording, its end. */
+  /** Returns the current cluster time regardless of the displayed time, or the end time of a recording. */
   liveMs(): number {
     return this.past.finished.peek()?.endMs ?? labAt(this.#view.clock, wallNowMs());
   }
 
-  /** This tab's clock at what is shown. It stands still with the lab: what is news then stays news for as long as people talk about it. */
+  /**
+   * Returns the displayed time on this tab's clock. It stops while the run is paused, so that a headline does
+   * not expire during a class discussion.
+   */
   localNowMs(): number {
     const { paused, segments } = this.#view.clock;
     return this.past.shown.peek()?.localMs ?? (paused ? segments.at(-1)?.localMs : undefined) ?? wallNowMs();
@@ -134,7 +149,7 @@ export class ViewStore {
     this.#armed = true;
     const paint = (): number => requestAnimationFrame(() => this.#paint());
     const { pace } = this.#view.clock;
-    // In slow motion a person can follow what moves, even where not all is told.
+    // Do not throttle in slow motion, where a user can follow the animation even if some events are dropped.
     const waitMs = pace >= 1 && this.#isCrowded() ? crowdedEveryMs : this.#budget.waitMs(pace);
     if (waitMs > 0) setTimeout(paint, waitMs);
     else paint();
@@ -146,7 +161,10 @@ export class ViewStore {
     this.#arm();
   }
 
-  /** Nodes leave events out, so the picture is a summary already: it needs no frame of its own for each change. */
+  /**
+   * Returns whether nodes have recently dropped trace events, in which case the display is only a summary and
+   * needs fewer frames.
+   */
   #isCrowded(): boolean {
     return wallNowMs() < this.#crowdedUntilMs;
   }
@@ -156,7 +174,7 @@ export class ViewStore {
     this.#budget.drawing();
     const nowMs = wallNowMs();
     if (this.#pending.length > 0) this.#stirredAtMs = nowMs;
-    // Nobody tells anything while the lab is paused, and what will not be heard of again goes all the same.
+    // Reduce while paused too: no events arrive then, but stale items must still expire.
     const { paused } = this.#view.clock;
     const isOther = this.#isOther();
     if (this.#pending.length > 0 || paused || isOther || this.#roomSeen !== this.#app.room.peek())
@@ -177,7 +195,7 @@ export class ViewStore {
     if ((this.#painters.size > 0 && !isStill) || this.#isStale()) this.#arm();
   }
 
-  /** Another run is to be shown than was so far. */
+  /** Returns whether the app has switched to a different run than the displayed one. */
   #isOther(): boolean {
     const { run } = this.#app.status.peek();
     return run !== null && run !== this.#shown;
@@ -187,7 +205,10 @@ export class ViewStore {
     return this.#now.peek() !== this.#view;
   }
 
-  /** All that have been in the room and are not there now: whoever was removed stands in no list. */
+  /**
+   * Returns the tabs that have been in the room but are absent now, including removed tabs, which the room no
+   * longer lists.
+   */
   #down(): readonly string[] {
     this.#roomSeen = this.#app.room.peek();
     const tabs = this.#roomSeen?.tabs ?? [];
@@ -201,13 +222,13 @@ export class ViewStore {
   #reduce(nowMs: number): void {
     const reducers = this.#reducers.peek();
     if (reducers === null) {
-      // They may never come. The next keyframe tells how each node is.
+      // The reducers may never load, so bound the queue. The next keyframe restores each node's state.
       if (this.#pending.length > heardMax) this.#pending = [];
       return;
     }
     const events = this.#pending;
     this.#pending = [];
-    // Events of a batch that breaks are lost; the next keyframe tells how each node is.
+    // If reducing a batch throws, its events are lost. The next keyframe restores each node's state.
     this.#guard.run('reduce', () => {
       const isOneClock = this.#app.lab !== null;
       this.#views = reducers.reduceRuns(this.#views, {
@@ -234,7 +255,7 @@ export class ViewStore {
     this.#views = new Map(this.#views).set(run, this.#view);
   }
 
-  /** The runs that the room tells of, and the one that was looked at last. */
+  /** Returns the ids of the room's current runs and of the run displayed last. */
   #on(): readonly RunId[] {
     const { run } = this.#app.status.peek();
     const groups = this.#app.groups.peek().map((group) => group.run);
@@ -243,7 +264,7 @@ export class ViewStore {
   }
 }
 
-/** This machine's clock in ms since 1970, with fractions. */
+/** Returns this machine's wall-clock time in fractional ms since the Unix epoch. */
 export function wallNowMs(): number {
   return performance.timeOrigin + performance.now();
 }

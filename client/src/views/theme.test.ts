@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { reignVar } from './theme.js';
 
-test('no reign has the colour of another before the twenty-second, in either theme', () => {
+test('gives the first 21 epochs distinct colours in both themes', () => {
   const styles = ['tokens', 'reigns'].map((name) =>
     readFileSync(new URL(`./styles/${name}.css`, import.meta.url), 'utf8'),
   );

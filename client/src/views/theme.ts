@@ -3,7 +3,7 @@ import { recall, remember } from '../choices.js';
 
 export type Theme = 'dark' | 'light';
 
-/** The colours that canvases draw with; the same as the style sheet's. */
+/** The colours for drawing on a canvas, read from the style sheet's custom properties. */
 export type Palette = {
   readonly reigns: readonly string[];
   readonly ground: string;
@@ -17,26 +17,29 @@ export type Palette = {
 };
 
 const storageKey = 'quorate.theme';
-/** The first seven are there from the beginning, the others with the screens of a run. */
+/**
+ * Number of epoch colours. The first seven are in the initial style sheet, and the rest load with the run
+ * screens.
+ */
 const reignColours = 21;
 
 export const theme = signal<Theme>(initialTheme());
 
 let read: { readonly of: Theme; readonly palette: Palette } | null = null;
 
-/** Chooses a theme, and remembers it. */
+/** Applies a theme and persists the choice. */
 export function setTheme(next: Theme): void {
   remember(storageKey, next);
   applyTheme(next);
 }
 
-/** Shows a theme without remembering it. */
+/** Applies a theme without persisting it. */
 export function applyTheme(next: Theme): void {
   document.documentElement.dataset['theme'] = next;
   theme.value = next;
 }
 
-/** The palette of the theme that is on. */
+/** Returns the palette of the current theme. */
 export function palette(): Palette {
   const of = theme.peek();
   if (read?.of === of && read.palette.reigns.at(-1) !== '') return read.palette;
@@ -57,12 +60,15 @@ export function palette(): Palette {
   return found;
 }
 
-/** A reign's colour for a canvas, by its place among all (`tintOf`), from 1 on; 0 is of no reign and has none. */
+/**
+ * Returns the canvas colour for a 1-based epoch colour index (see `epochColourIndex`). Index 0 yields a
+ * neutral colour.
+ */
 export function reignColour(colours: Palette, tint: number): string {
   return tint < 1 ? colours.faint : (colours.reigns[(tint - 1) % reignColours] ?? colours.faint);
 }
 
-/** The same for a style sheet. */
+/** Returns the CSS `var()` expression for a 1-based epoch colour index. */
 export function reignVar(tint: number): string {
   return tint < 1 ? 'var(--faint)' : `var(--reign-${(tint - 1) % reignColours})`;
 }

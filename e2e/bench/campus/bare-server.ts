@@ -1,4 +1,5 @@
-// The reference of the load test: socket.io's own rooms, with no check, no proof, no bound and no other server.
+// The baseline of the load test: plain socket.io rooms on one server, without validation, identity proofs or
+// limits.
 import { createServer } from 'node:http';
 import process from 'node:process';
 import { Server } from 'socket.io';

@@ -27,7 +27,7 @@ function tabAt({ url }: Program, transport?: 'websocket' | 'polling', keys?: Key
   return tab;
 }
 
-/** Each joins as soon as the one before has its answer. */
+/** Opens a room with the first tab and joins the others one at a time. Returns the room code. */
 async function seat(first: Tab, ...others: Tab[]): Promise<string> {
   const code = await first.open();
   for (const tab of others) expect(await tab.join(code)).toBe('ok');
@@ -36,12 +36,15 @@ async function seat(first: Tab, ...others: Tab[]): Promise<string> {
 }
 
 async function goesOn(room: readonly Tab[]): Promise<void> {
-  await until('the room is whole', () => isWhole(room));
-  await until('packets go round', ringOf(room));
+  await until('the member lists are consistent', () => isWhole(room));
+  await until('packets circulate', ringOf(room));
   expect(room.filter(({ packets, isReplaced }) => packets.outOfOrder > 0 || isReplaced)).toHaveLength(0);
 }
 
-/** Eight tabs behind the balancer, half of them by long polling, some at each server. */
+/**
+ * Opens a room with eight tabs through the load balancer, half of them by long polling, spread over both
+ * servers.
+ */
 async function classAtBalancer(): Promise<{ room: Tab[]; code: string }> {
   const first = tabAt(site.balancer);
   const others = Array.from({ length: 7 }, (_, i) => tabAt(site.balancer, i < 4 ? 'polling' : 'websocket'));
@@ -58,16 +61,16 @@ async function admit(room: Tab[], code: string, at: Program): Promise<void> {
 }
 
 const hears = (server: Program, count: number) =>
-  until(`it hears ${count} servers`, async () => (await server.metric('quorate_servers')) === count);
+  until(`the server sees ${count} servers`, async () => (await server.metric('quorate_servers')) === count);
 
-it('tabs at two servers are one room: signals, packets once and in order, and who leaves', async () => {
+it('tabs on two servers share one room, with signals, in-order packets and leave events', async () => {
   const [ann, ben] = [tabAt(one), tabAt(two)];
   await seat(ann, ben);
   const signals: unknown[] = [];
   ben.socket.on('signal', (signal) => signals.push(signal));
   const data = JSON.parse('{"sdp":"v=0 \\ud800","__proto__":{"a":1}}');
   await ann.socket.emitWithAck('signal', { to: ben.nodeId, generation: 3, data });
-  await until('the signal is there', () => signals.length > 0);
+  await until('the signal has arrived', () => signals.length > 0);
   expect(JSON.stringify(signals)).toBe(JSON.stringify([{ from: ann.nodeId, generation: 3, data }]));
   const { got } = ben.packets;
   for (let i = 0; i < 1000; i++) ann.send(ben, i % 100 === 0 ? 17 * 1024 : 100);
@@ -77,7 +80,7 @@ it('tabs at two servers are one room: signals, packets once and in order, and wh
   expect(await site.askRedis('dbsize')).toBe('0');
 });
 
-it('a code holds at the other server at once, and a wrong one at neither', async () => {
+it('a new room code works on the other server immediately, and a wrong code is rejected', async () => {
   for (let i = 0; i < 20; i++) {
     const guest = tabAt(two);
     expect(await guest.join('wrong-guess-11')).toBe('unknown-room');
@@ -85,19 +88,19 @@ it('a code holds at the other server at once, and a wrong one at neither', async
   }
 });
 
-it('a seat is taken over at the other server with its proof, and not without', async () => {
+it('a membership can be taken over on the other server only with proof of identity', async () => {
   const [ann, ben] = [tabAt(one), tabAt(two)];
   const code = await seat(ann, ben);
   const answer = await tabAt(two).socket.emitWithAck('join', { code, name: 'eve', nodeId: ann.nodeId });
   expect(answer).toMatchObject({ error: { code: 'not-your-seat' } });
   const again = tabAt(two, 'websocket', ann.keys);
   expect(await again.join(code)).toBe('ok');
-  await until('the older is sent away', () => ann.isReplaced && !ann.socket.connected);
-  await until('the room is whole', () => isWhole([again, ben]));
+  await until('the older connection is replaced', () => ann.isReplaced && !ann.socket.connected);
+  await until('the member lists are consistent', () => isWhole([again, ben]));
   expect(await one.metric('quorate_members')).toBe(0);
 });
 
-it('long polling stays with its server, also when that is not ready; the balancer keeps metrics and cookies inside', async () => {
+it('long polling sticks to its server even when that is not ready, and the load balancer exposes no metrics or cookies', async () => {
   const { room } = await classAtBalancer();
   expect(await statusOf(`${site.balancer.url}/metrics`)).toBe(403);
   const handshake = await fetch(`${site.balancer.url}/socket.io/?EIO=4&transport=polling`);
@@ -110,11 +113,11 @@ it('long polling stays with its server, also when that is not ready; the balance
   expect(room.map(({ connections }) => connections)).toEqual(room.map(() => 1));
 });
 
-it('a server is killed: its tabs move, who does not come back is no ghost, and started again it knows the room', async () => {
+it('when a server is killed, its tabs move, departed members are removed, and it learns the room again after a restart', async () => {
   const { room, code } = await classAtBalancer();
   const gone = tabAt(one);
   await gone.join(code);
-  await until('all know of it', () => isWhole([...room, gone]));
+  await until('all tabs know the new member', () => isWhole([...room, gone]));
   await one.stop();
   gone.socket.disconnect();
   await goesOn(room);
@@ -123,20 +126,20 @@ it('a server is killed: its tabs move, who does not come back is no ghost, and s
   await admit(room, code, one);
 });
 
-it('a server freezes and thaws: its old seats displace nobody', async () => {
+it('stale memberships on a server that resumes after a freeze do not replace current ones', async () => {
   const { room, code } = await classAtBalancer();
   one.signal('SIGSTOP');
-  await until('all have moved', async () => (await two.metric('quorate_members')) === room.length);
+  await until('all tabs have moved', async () => (await two.metric('quorate_members')) === room.length);
   one.signal('SIGCONT');
   await hears(two, 2);
   await admit(room, code, one);
 });
 
-it('a rolling upgrade: each server in turn stops in order and starts anew, and no log names anybody', async () => {
+it('a rolling upgrade drains and restarts each server in turn, and the logs contain no personal data or secrets', async () => {
   const { room, code } = await classAtBalancer();
   for (const server of site.servers) {
     const stopped = server.stop('SIGTERM');
-    await until('it is not ready', async () => (await statusOf(`${server.url}/readyz`)) !== 200);
+    await until('the server is not ready', async () => (await statusOf(`${server.url}/readyz`)) !== 200);
     await admit(room, code, site.balancer);
     expect(await stopped).toBe(0);
     await admit(room, code, site.balancer);
@@ -150,14 +153,14 @@ it('a rolling upgrade: each server in turn stops in order and starts anew, and n
     expect(logs.join()).not.toContain(secret);
 });
 
-it.each(['is killed and comes back empty', 'freezes'])(
-  'Redis %s: rooms go on, newcomers get in, and all is one again',
+it.each(['is killed and restarts empty', 'freezes'])(
+  'when Redis %s, rooms keep working and accept new tabs, and the servers converge afterwards',
   async (how) => {
     const [ann, ben, eve, leaver] = [tabAt(one), tabAt(two), tabAt(one), tabAt(two)];
     const code = await seat(ann, ben, eve, leaver);
     if (how === 'freezes') site.redis.signal('SIGSTOP');
     else await site.redis.stop();
-    await until('it is not ready', async () => (await statusOf(`${one.url}/readyz`)) === 503);
+    await until('the server is not ready', async () => (await statusOf(`${one.url}/readyz`)) === 503);
     expect(await statusOf(`${one.url}/healthz`)).toBe(200);
     await until('the balancer has no ready server', () =>
       site.balancer.printed.includes("'ready' has no server"),
@@ -167,7 +170,7 @@ it.each(['is killed and comes back empty', 'freezes'])(
     await admit(half, code, site.balancer);
     const teacher = tabAt(two);
     const newCode = await teacher.open();
-    // It can't know, and so does not say that there is no such room.
+    // Without Redis the server cannot know whether the room exists, so it does not return unknown-room.
     expect(await tabAt(one).join(newCode)).toBe('internal');
 
     if (how === 'freezes') site.redis.signal('SIGCONT');
@@ -175,12 +178,12 @@ it.each(['is killed and comes back empty', 'freezes'])(
     await goesOn([...half, ben]);
     await admit([teacher], newCode, one);
     expect([ann, ben, eve].map(({ connections }) => connections)).toEqual([1, 1, 1]);
-    expect(one.printed).toMatch(/Redis fails[\s\S]*Redis is back/);
+    expect(one.printed).toMatch(/Redis connection failed[\s\S]*Redis connection restored/);
     expect(one.printed).not.toContain(`:${site.redis.port}`);
   },
 );
 
-it('connections to Redis break again and again under load: packets are lost, never repeated or overtaken', async () => {
+it('repeated Redis disconnections under load may lose packets but never duplicate or reorder them', async () => {
   const [ann, ben] = [tabAt(one), tabAt(two)];
   const room = [ann, ben];
   const code = await seat(ann, ben);
@@ -192,7 +195,7 @@ it('connections to Redis break again and again under load: packets are lost, nev
   }
 });
 
-it('a server that cannot use Redis does not start, and says why without the password', async () => {
+it('a server that cannot use Redis fails to start and prints the reason without the password', async () => {
   for (const [url, hint] of [
     [`redis://:wrong-secret@127.0.0.1:${site.redis.port}`, 'WRONGPASS'],
     [`redis://127.0.0.1:${site.redis.port}`, 'NOAUTH'],
@@ -206,7 +209,7 @@ it('a server that cannot use Redis does not start, and says why without the pass
   }
 });
 
-it('a school behind one address: a thousand come at the bell with typos, all again after a restart, and beside a guesser', async () => {
+it('a thousand tabs behind one address can join despite typos, a server restart and a client that guesses codes', async () => {
   await two.stop();
   const slowed = () => one.metric('quorate_attempts_slowed_total');
   const lesson = async () => {
@@ -224,8 +227,8 @@ it('a school behind one address: a thousand come at the bell with typos, all aga
   expect(await slowed()).toBe(0);
   await one.stop();
   await one.start();
-  await until('all are back', async () => (await one.metric('quorate_members')) === 1000);
-  await until('all rooms are whole', () => lessons.every(({ room }) => isWhole(room)));
+  await until('all tabs have rejoined', async () => (await one.metric('quorate_members')) === 1000);
+  await until('all member lists are consistent', () => lessons.every(({ room }) => isWhole(room)));
   expect([await slowed(), await one.metric('quorate_refusals_total{reason="rate-limited"}')]).toEqual([0, 0]);
 
   while ((await slowed()) === 0) {

@@ -11,7 +11,7 @@ export type Outcome = Awaited<ReturnType<typeof measure>>;
 type Room = { readonly code: string; readonly tabs: Tab[] };
 
 const joiningAtOnce = 50;
-/** Each tab sends a packet or a signal so often. */
+/** Mean interval at which each tab sends a packet or a signal. */
 const talkMs = 5000;
 const tickMs = 100;
 
@@ -25,11 +25,14 @@ const memory = 'process_resident_memory_bytes';
 async function seat(url: string, code: string, transport?: 'polling'): Promise<Tab> {
   const tab = new Tab(url, transport);
   const answer = await tab.join(code);
-  if (answer !== 'ok') throw new Error(`A newcomer was refused: ${answer}.`);
+  if (answer !== 'ok') throw new Error(`The server refused a join: ${answer}.`);
   return tab;
 }
 
-/** All come from one address, and one of each room by long polling. */
+/**
+ * Fills the rooms and measures the cost. All clients come from one address, and one client per room uses long
+ * polling.
+ */
 async function fill(
   url: string,
   servers: readonly Program[],
@@ -81,7 +84,10 @@ async function fillBare(load: Load): Promise<Filling> {
   return filling;
 }
 
-/** Tabs talk, and once a second somebody leaves and a newcomer comes. Answers how to end that. */
+/**
+ * Makes the tabs send packets and signals, and replaces one member every second. Returns a function that
+ * stops this and resolves to the counts.
+ */
 function holdClass(url: string, rooms: readonly Room[]) {
   const counts = { newcomers: 0, newcomersRefused: 0, packets: 0, signals: 0 };
   const talk = setInterval(() => {
@@ -99,7 +105,7 @@ function holdClass(url: string, rooms: readonly Room[]) {
   const arrivals: Promise<void>[] = [];
   const arrive = async ({ code, tabs }: Room) => {
     const tab = new Tab(url);
-    // Whose server dies in the midst of asking presses Join again.
+    // A user whose server dies during the request would press Join again.
     const answer = await tab.join(code).catch(() => tab.join(code));
     counts.newcomers += 1;
     if (answer !== 'ok') counts.newcomersRefused += 1;
@@ -118,24 +124,30 @@ function holdClass(url: string, rooms: readonly Room[]) {
   };
 }
 
-/** Kills the first server, and answers how long it takes until all sit again, and until each room has been seen whole. */
+/**
+ * Kills the first server. Returns how long it takes until all tabs have rejoined, and until every room's
+ * member lists are consistent.
+ */
 async function kill({ servers: [victim] }: Site, rooms: readonly Room[]) {
   const tabs = () => rooms.flatMap((room) => room.tabs);
   const moved = await victim.metric('quorate_members');
   const atMs = performance.now();
   await victim.stop();
-  await until('tabs miss their server', () => tabs().some(({ isSeated }) => !isSeated));
-  await until('all sit again', () => tabs().every(({ isSeated }) => isSeated));
+  await until('tabs notice that their server is gone', () => tabs().some(({ isSeated }) => !isSeated));
+  await until('all tabs have rejoined', () => tabs().every(({ isSeated }) => isSeated));
   const seatedMs = performance.now() - atMs;
   let split = rooms;
-  await until('all rooms are whole', () => {
+  await until('all member lists are consistent', () => {
     split = split.filter((room) => !isWhole(room.tabs));
     return split.length === 0;
   });
   return { moved, seatedMs, wholeMs: performance.now() - atMs };
 }
 
-/** What is wrong after the class, once packets have had half a minute to go round each room. */
+/**
+ * Counts lost members, split rooms and reordered packets, after allowing up to 30 seconds for packets to
+ * circulate in each room.
+ */
 async function judge(rooms: readonly Room[]) {
   let split = rooms.map(({ tabs }) => ({ tabs, hasRung: ringOf(tabs) }));
   for (let round = 0; round < 30 && split.length > 0; round++) {
@@ -150,13 +162,15 @@ async function judge(rooms: readonly Room[]) {
   };
 }
 
-/** Fills the rooms, kills a server after a third of the time, and starts it again at the half. */
+/**
+ * Runs the load test: fills the rooms, kills a server after a third of the time and restarts it at half time.
+ */
 export async function measure(load: Load) {
   say('filling a bare socket.io server');
   const bare = await fillBare(load);
   const site = await startSite();
   const { servers, balancer } = site;
-  say('filling the campus');
+  say('filling the server cluster');
   const { rooms, filling } = await fill(balancer.url, servers, load);
   const hold = (share: number) => sleep(share * load.minutes * 60_000);
   const endClass = holdClass(balancer.url, rooms);
@@ -164,7 +178,7 @@ export async function measure(load: Load) {
   say('killing a server');
   const killed = await kill(site, rooms);
   await hold(1 / 6);
-  say('starting it again');
+  say('restarting the server');
   await servers[0].start();
   const half = {
     cpu: await total(servers, cpu),

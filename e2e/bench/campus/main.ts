@@ -1,4 +1,4 @@
-// npm run bench -- campus
+// Entry point of the server cluster load test: `npm run bench -- campus`.
 import { availableParallelism, loadavg } from 'node:os';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
@@ -6,8 +6,9 @@ import { type Filling, type Load, measure, type Outcome } from './load.js';
 
 const usage = `npm run bench -- campus [--rooms 200] [--tabs 25] [--minutes 10] [--json]
 
-Fills rooms with real socket.io clients, behind haproxy on two servers with Redis. One server is killed and started again.
-Fails if a member is lost or a room is split. Needs Debian's packages redis-server and haproxy; neither has to run.`;
+Load-tests a server cluster: fills rooms with real socket.io clients on two servers behind haproxy, with Redis, then kills
+and restarts one server. Fails if a member is lost or a room is split. Requires the Debian packages redis-server and
+haproxy; their services do not need to be running.`;
 
 function report({ load, bare, filling, killed, end, ...run }: Outcome): string {
   const beside = (key: keyof Filling, unit = 1, digits = 0) =>
@@ -15,21 +16,21 @@ function report({ load, bare, filling, killed, end, ...run }: Outcome): string {
   const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
   const megabytes = (bytes: number) => `${(bytes / 1e6).toFixed(0)} MB`;
   const rows = [
-    ['members joined a second', beside('perSecond')],
-    ["servers' CPU for each, ms", beside('cpuMsEach', 1, 2)],
-    ["servers' memory for each, KB", beside('bytesEach', 1000)],
-    ['tabs at the server that was killed', killed.moved],
-    ['until all sat again', seconds(killed.seatedMs)],
-    ['until each room was whole', seconds(killed.wholeMs)],
+    ['joins per second', beside('perSecond')],
+    ['server CPU per member, ms', beside('cpuMsEach', 1, 2)],
+    ['server memory per member, KB', beside('bytesEach', 1000)],
+    ['tabs on the killed server', killed.moved],
+    ['time until all tabs rejoined', seconds(killed.seatedMs)],
+    ['time until all member lists were consistent', seconds(killed.wholeMs)],
     ['packets and signals sent', `${run.packets} and ${run.signals}`],
-    ['cores that the servers took, second half', run.coresUsed.toFixed(2)],
-    ['members at each server in the end', end.members.join(' and ')],
-    ["the survivor's memory, at the half and in the end", end.survivorBytes.map(megabytes).join(' and ')],
-    ["Redis' memory at most", megabytes(end.redisBytesMax)],
+    ['cores used by the servers, second half', run.coresUsed.toFixed(2)],
+    ['members per server at the end', end.members.join(' and ')],
+    ['memory of the surviving server, at half time and at the end', end.survivorBytes.map(megabytes).join(' and ')],
+    ['peak Redis memory', megabytes(end.redisBytesMax)],
     ['newcomers refused', `${run.newcomersRefused} of ${run.newcomers}`],
     ['members lost', run.membersLost],
     ['rooms split', run.roomsSplit],
-    ['packets repeated or overtaken', run.packetsOutOfOrder],
+    ['packets duplicated or reordered', run.packetsOutOfOrder],
   ];
   const machine = `${availableParallelism()} cores, load average ${loadavg()[1]?.toFixed(1)}`;
   const head = `| ${load.rooms} rooms of ${load.tabs} for ${load.minutes} min | ${machine} |\n| --- | --- |`;
@@ -38,7 +39,7 @@ function report({ load, bare, filling, killed, end, ...run }: Outcome): string {
 
 function whole(name: string, text: string, min: number, max: number): number {
   if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
-  throw new Error(`--${name} ${text}: give ${min} to ${max}`);
+  throw new Error(`--${name} ${text}: expected ${min} to ${max}`);
 }
 
 try {
@@ -65,6 +66,6 @@ try {
   }
 } catch (error) {
   process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
-  // Clients that try to reconnect would keep it running; the programs that it started end with it.
+  // Reconnecting clients would keep the process alive. Its child processes are killed on exit.
   process.exit(1);
 }

@@ -9,7 +9,7 @@ import { root } from '../../support/root.js';
 
 const password = 'not-for-any-log';
 
-/** Waits for a condition; the limit is there only so that nothing hangs. */
+/** Polls until the condition is true. Throws after `limitMs`, which only guards against hangs. */
 export async function until(
   what: string,
   holds: () => boolean | Promise<boolean>,
@@ -17,7 +17,7 @@ export async function until(
 ): Promise<void> {
   const endMs = performance.now() + limitMs;
   while (!(await holds())) {
-    if (performance.now() > endMs) throw new Error(`Waited in vain until ${what}.`);
+    if (performance.now() > endMs) throw new Error(`Timed out waiting until ${what}.`);
     await sleep(50);
   }
 }
@@ -30,7 +30,7 @@ export async function freePort(): Promise<number> {
   return port;
 }
 
-/** The status of a GET; 0 where nothing answers. */
+/** Returns the HTTP status of a GET request, or 0 if the request fails. */
 export function statusOf(url: string): Promise<number> {
   return fetch(url).then(
     ({ status }) => status,
@@ -38,9 +38,9 @@ export function statusOf(url: string): Promise<number> {
   );
 }
 
-/** A program at a port of its own, which can be ended and started again. */
+/** A child process that listens on a port and can be stopped and restarted. */
 export class Program {
-  /** All that it has printed, in all its lives. */
+  /** Everything that the process has written to stdout and stderr, across restarts. */
   printed = '';
   #child: ChildProcess | undefined;
 
@@ -57,11 +57,11 @@ export class Program {
 
   async start(): Promise<void> {
     const [name, ...args] = this.command;
-    // Debian keeps haproxy where only root looks.
+    // Debian installs haproxy in /usr/sbin, which is only on root's PATH.
     const PATH = `${process.env['PATH']}${path.delimiter}/usr/sbin`;
     const child = spawn(name, args, { env: { ...process.env, PATH, ...this.env } });
     await once(child, 'spawn').catch((cause: unknown) => {
-      throw new Error(`${name} is needed and does not start. On Debian: apt-get install ${name}`, { cause });
+      throw new Error(`Could not start ${name}, which is required. On Debian: apt-get install ${name}`, { cause });
     });
     this.#child = child;
     const kill = () => child.kill('SIGKILL');
@@ -72,12 +72,12 @@ export class Program {
         this.printed += chunk.toString();
       });
     await until(`${name} answers`, () => {
-      if (child.exitCode !== null) throw new Error(`${name} has ended: ${this.printed}`);
+      if (child.exitCode !== null) throw new Error(`${name} exited: ${this.printed}`);
       return this.isUp(this.url);
     });
   }
 
-  /** Resolves with the exit code. */
+  /** Kills the process and resolves to its exit code. */
   async stop(signal: NodeJS.Signals = 'SIGKILL'): Promise<number | null> {
     const child = this.#child;
     if (child?.exitCode === null && child.signalCode === null) {
@@ -87,19 +87,24 @@ export class Program {
     return child?.exitCode ?? null;
   }
 
-  /** SIGSTOP is a machine whose cable is out: it closes nothing, and says nothing. */
+  /**
+   * Suspends or resumes the process. SIGSTOP simulates an unplugged machine, which neither responds nor
+   * closes its connections.
+   */
   signal(signal: 'SIGSTOP' | 'SIGCONT'): void {
     this.#child?.kill(signal);
   }
 
-  /** A sample of a signaling server's /metrics; 0 where there is none. */
+  /** Reads one value from a signaling server's /metrics. Returns 0 if the metric is absent. */
   async metric(name: string): Promise<number> {
     const lines = (await (await fetch(`${this.url}/metrics`)).text()).split('\n');
     return Number(lines.find((line) => line.startsWith(`${name} `))?.slice(name.length) ?? 0);
   }
 }
 
-/** What a campus runs, on this machine: Redis, two servers, and haproxy with the file that we ship. */
+/**
+ * A local server cluster: Redis, two signaling servers and haproxy with the configuration that Quorate ships.
+ */
 export type Site = {
   readonly redis: Program;
   readonly servers: readonly [Program, Program];
@@ -108,7 +113,7 @@ export type Site = {
   readonly stop: () => Promise<void>;
 };
 
-/** A signaling server that is not started yet. */
+/** Creates a signaling server process without starting it. */
 export async function serverWith(redisUrl: string, ...options: string[]): Promise<Program> {
   const port = await freePort();
   const main = path.join(root, 'signaling-server/dist/src/main.js');

@@ -19,17 +19,20 @@ function makeKeys() {
 const name = 'Annabelle';
 const answerMs = 8000;
 
-/** A real socket.io client that keeps its seat as the page does: with a proof, the page's delays, and `known` when it comes back. */
+/**
+ * A real socket.io client that maintains its room membership like the page: it proves its identity, uses the
+ * same reconnection delays and rejoins with `known`.
+ */
 export class Tab {
   readonly socket: Socket<ServerToClientEvents, ClientToServerEvents>;
   readonly nodeId: string;
-  /** Who is in its room, itself included, as the servers have told it. */
+  /** The members of the room, including this tab, as reported by the servers. */
   readonly members = new Set<string>();
   code: string | undefined;
   isSeated = false;
   isReplaced = false;
   connections = 0;
-  /** Packets that it got, and those among them that came again or after a later one. */
+  /** Number of packets received, and how many of them were duplicated or reordered. */
   readonly packets = { got: 0, outOfOrder: 0 };
   readonly #latestFrom = new Map<string, number>();
   #sent = 0;
@@ -68,14 +71,14 @@ export class Tab {
     });
   }
 
-  /** Opens a room, and answers its code. */
+  /** Opens a room and returns its code. */
   async open(): Promise<string> {
     const answer = await this.#ask();
     if (!answer.ok) throw new Error(answer.error.message);
     return answer.code;
   }
 
-  /** Answers `ok`, or the code of the refusal. */
+  /** Joins a room. Returns `ok` or the server's error code. */
   async join(code: string): Promise<string> {
     const answer = await this.#ask(code);
     return answer.ok ? 'ok' : answer.error.code;
@@ -98,7 +101,8 @@ export class Tab {
       proof: { publicKey: this.keys.publicKey.toString('hex'), signature },
     };
     return new Promise((resolve, reject) => {
-      // A callback and no promise: news that comes right behind the answer must find the list set.
+      // Use a callback instead of a promise, so that the member list is set before any event that directly
+      // follows the response.
       const take = (error: Error | null, answer: RoomAnswer) => {
         if (error) return reject(error);
         if (answer.ok) {
@@ -122,7 +126,7 @@ export class Tab {
   }
 }
 
-/** Whether each of these sits, and knows exactly these. */
+/** Returns whether every tab has joined and lists exactly these tabs as members. */
 export function isWhole(room: readonly Tab[]): boolean {
   return room.every(
     ({ isSeated, members }) =>
@@ -130,7 +134,10 @@ export function isWhole(room: readonly Tab[]): boolean {
   );
 }
 
-/** A condition: each has got a new packet from the one before it. Each look sends again what is missing, as tabs do. */
+/**
+ * Returns a condition that is true once each tab has received a new packet from its predecessor. Each check
+ * resends the missing packets, as real tabs do.
+ */
 export function ringOf(room: readonly Tab[]): () => boolean {
   const before = room.map(({ packets }) => packets.got);
   return () => {

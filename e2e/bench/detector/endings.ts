@@ -2,35 +2,47 @@ import { lastHeardMs } from './fixed-timeout.js';
 import { type BenchRoom, type BenchTab, pause, until } from './room.js';
 import { firstOf, type Seen, seenBy } from './seen.js';
 
-/** `closed` says goodbye; `killed`: its process crashes; `frozen`: hidden, frozen, and thawed once all suspect it. */
+/**
+ * How a tab fails. `closed`: it sends a goodbye. `killed`: its process crashes. `frozen`: it is hidden and
+ * frozen, then resumed once all nodes suspect it.
+ */
 export type Ending = 'closed' | 'killed' | 'frozen';
 
-/** One ended tab, as one of the others noticed it. Durations in ms. */
+/** How one node detected the failure of another tab. Durations are in milliseconds. */
 export type Noticed = {
-  /** From the ending to the suspicion. */
+  /** Time from the failure until the node was suspected. */
   readonly suspectedMs: number;
-  /** From the ending back to the last word of it, which may be later than the ending by a message under way. */
+  /**
+   * Time of the last message from the failed node, relative to the failure. It is positive if a message was
+   * still in flight.
+   */
   readonly silentSinceMs: number;
-  /** From the ending to the end of the link, if it ended before it was suspected: a fixed timeout believes that. */
+  /**
+   * Time from the failure until the link closed, or null if the suspicion came first. A fixed-timeout
+   * detector suspects as soon as the link closes.
+   */
   readonly linkEndedMs: number | null;
-  /** From the thaw until it was trusted again; null where there was none. */
+  /** Time from resuming a frozen tab until it was trusted again. Null if the tab was not frozen. */
   readonly trustedMs: number | null;
 };
 
 export type EndingFigures = {
   readonly noticed: readonly Noticed[];
-  /** Suspicions of others by those that had thawed. */
+  /** Number of times that a resumed node wrongly suspected other nodes. */
   readonly accusations: number;
 };
 
-/** All are watched by all for so long before anything happens: what came with the last ending is over. */
+/** Time without suspicions that must pass before the next failure, so that the previous one has no effect. */
 const calmMs = 4_000;
-/** The detector's heartbeats, in which an ending may fall anywhere. */
+/** The detector's heartbeat interval. Failures are injected at a random offset within it. */
 const heartbeatMs = 500;
-/** So long after a thaw the thawed node is watched. */
+/** How long a frozen node is observed after it resumes. */
 const thawedMs = 3_000;
 
-/** Ends a tab so many times, and tells how each of the others noticed. `random` gives 0 to 1. */
+/**
+ * Makes a tab fail `count` times and returns how each of the other nodes detected it. `random` returns a
+ * number from 0 to 1.
+ */
 export async function measureEndings(
   room: BenchRoom,
   ending: Ending,
@@ -49,18 +61,18 @@ export async function measureEndings(
   return { noticed, accusations };
 }
 
-/** Waits until nobody has suspected anybody for a while. */
+/** Waits until no node has suspected another for `stableMs`. */
 async function settle(room: BenchRoom): Promise<void> {
   for (let sinceMs = nowMs(); ; sinceMs = nowMs()) {
     await pause(calmMs);
     const seen = (await Promise.all(room.tabs.map((tab) => seenBy(tab, sinceMs)))).flat();
-    if (seen.every(({ what }) => what === 'heard')) return;
+    if (seen.every(({ what }) => what === 'received')) return;
   }
 }
 
 async function endOne(room: BenchRoom, ending: 'closed' | 'killed'): Promise<EndingFigures> {
   const victim = room.visible.at(-1);
-  if (victim === undefined || victim === room.host) throw new Error('the host has to stay');
+  if (victim === undefined || victim === room.host) throw new Error('The room needs a visible tab other than the host.');
   const others = room.tabs.filter((tab) => tab !== victim);
   const beganMs = nowMs();
   await (ending === 'closed' ? room.close(victim) : room.kill(victim));
@@ -72,7 +84,7 @@ async function endOne(room: BenchRoom, ending: 'closed' | 'killed'): Promise<End
 
 async function freezeOne(room: BenchRoom): Promise<EndingFigures> {
   const victim = room.hidden.at(-1);
-  if (victim === undefined) throw new Error('only a hidden tab can be frozen');
+  if (victim === undefined) throw new Error('The room needs a hidden tab, because only those can be frozen.');
   const others = room.tabs.filter((tab) => tab !== victim);
   const beganMs = nowMs();
   const thaw = await room.freeze(victim);
@@ -88,7 +100,7 @@ async function freezeOne(room: BenchRoom): Promise<EndingFigures> {
 
 /** Waits until the tab's node suspects the victim. */
 async function noticedBy(tab: BenchTab, victim: BenchTab, endedMs: number): Promise<Noticed> {
-  // Far enough back for the last word of it.
+  // Look back far enough to include the victim's last message.
   const sinceMs = endedMs - 20 * heartbeatMs;
   let seen: readonly Seen[] = [];
   const suspicion = (): Seen | null =>
@@ -100,7 +112,7 @@ async function noticedBy(tab: BenchTab, victim: BenchTab, endedMs: number): Prom
   await until(async () => {
     seen = await seenBy(tab, sinceMs);
     return suspicion() !== null;
-  }, 'a tab that has ended is suspected');
+  }, 'the failed tab is suspected');
   const suspectedAtMs = suspicion()?.atMs ?? endedMs;
   const ended = firstOf(
     seen.filter(({ atMs }) => atMs >= endedMs && atMs <= suspectedAtMs),
@@ -115,17 +127,17 @@ async function noticedBy(tab: BenchTab, victim: BenchTab, endedMs: number): Prom
   };
 }
 
-/** Waits until the tab's node trusts the victim again; answers with how long that took. */
+/** Waits until the tab's node trusts the victim again, and returns the time since `sinceMs`. */
 async function trustedBy(tab: BenchTab, victim: BenchTab, sinceMs: number): Promise<number> {
   let trust: Seen | null = null;
   await until(async () => {
     trust = firstOf(await seenBy(tab, sinceMs), 'trusted', victim.id);
     return trust !== null;
-  }, 'a tab that is back is trusted');
+  }, 'the recovered tab is trusted');
   return trust === null ? 0 : (trust as Seen).atMs - sinceMs;
 }
 
-/** The machine's clock, as traces tell it. */
+/** Returns the current Unix time in milliseconds, from the same clock as trace events. */
 export function nowMs(): number {
   return performance.timeOrigin + performance.now();
 }

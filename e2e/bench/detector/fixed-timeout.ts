@@ -1,10 +1,13 @@
 import type { Seen } from './seen.js';
 
-/** The textbook's detector, run over what a node of the measured one has heard: it suspects after a fixed silence. */
+/**
+ * A textbook fixed-timeout failure detector, evaluated on the message arrivals that were recorded for the
+ * real detector.
+ */
 
 /**
- * When it would have suspected `node`, ms: so long after the last word before `untilMs`, or at the end of the link, which it
- * believes at once. Null when it heard nothing of it.
+ * Returns the time at which a fixed timeout would suspect `node`: `timeoutMs` after its last message before
+ * `untilMs`, or when its link closes if that is earlier. Returns null if no message was received.
  */
 export function suspectsAt(
   seen: readonly Seen[],
@@ -20,19 +23,22 @@ export function suspectsAt(
   return Math.min(heard + timeoutMs, ended?.atMs ?? Number.POSITIVE_INFINITY);
 }
 
-/** When a node was last heard of before `untilMs`; null for never. */
+/** Returns the time of the last message from `node` before `untilMs`, or null if there is none. */
 export function lastHeardMs(seen: readonly Seen[], node: string, untilMs: number): number | null {
   return (
-    seen.findLast((one) => one.node === node && one.what === 'heard' && one.atMs < untilMs)?.atMs ?? null
+    seen.findLast((one) => one.node === node && one.what === 'received' && one.atMs < untilMs)?.atMs ?? null
   );
 }
 
-/** How often it would have suspected somebody who goes on speaking: silences that were longer, between two words. */
+/**
+ * Counts the false suspicions of a fixed timeout: the gaps between two messages from one node that exceed
+ * `timeoutMs`.
+ */
 export function falseSuspicions(seen: readonly Seen[], timeoutMs: number): number {
   const last = new Map<string, number>();
   let count = 0;
   for (const { what, node, atMs } of seen) {
-    if (what !== 'heard') continue;
+    if (what !== 'received') continue;
     const before = last.get(node);
     if (before !== undefined && atMs - before > timeoutMs) count += 1;
     last.set(node, atMs);

@@ -9,11 +9,11 @@ import { BenchRoom } from './room.js';
 
 const usage = `npm run bench -- detector-live [--quick] [--json]
 
-Measures the failure detector under reliable broadcast in real Chromiums, five tabs of which two are hidden: how long the
-others take to notice a tab that was closed, killed or frozen, and how often a tab that lives is suspected. Beside it stands
-a fixed timeout over the same arrivals, set so that it notices a killed tab as soon in the mean.
-  --quick  fewer endings, a shorter watch
-  --json   all that was measured as JSON on stdout`;
+Measures the failure detector under reliable broadcast in five Chromium tabs, two of them hidden: how long nodes take to
+detect a closed, killed or frozen tab, and how often they suspect a running one. The baseline is a fixed timeout, evaluated
+on the same message arrivals and tuned to the same mean detection time for a killed tab.
+  --quick  fewer failures and a shorter observation
+  --json   print all measurements as JSON`;
 
 type Size = { readonly endings: number; readonly calmMs: number; readonly lossyMs: number };
 const sizes: { readonly full: Size; readonly quick: Size } = {
@@ -21,11 +21,11 @@ const sizes: { readonly full: Size; readonly quick: Size } = {
   quick: { endings: 1, calmMs: 10_000, lossyMs: 10_000 },
 };
 const counts = { visible: 3, hidden: 2 } as const;
-/** The detector's default. */
+/** The detector's default heartbeat interval. */
 const heartbeatMs = 500;
 const lossRate = 0.2;
 
-/** Progress goes to stderr: stdout is the report's alone. */
+/** Writes progress to stderr, so that stdout contains only the report. */
 function say(text: string): void {
   process.stderr.write(`${text}\n`);
 }
@@ -48,21 +48,21 @@ async function measure(server: RunningServer, size: Size): Promise<readonly [Mac
 }
 
 async function measureCalm(room: BenchRoom, { endings, calmMs }: Size): Promise<Condition> {
-  say('nothing ends');
+  say('no failures');
   const quiet = await watchQuiet(room, calmMs);
-  say('tabs are closed');
+  say('closing tabs');
   const closed = await measureEndings(room, 'closed', endings, Math.random);
-  say('killed');
+  say('killing tabs');
   const killed = await measureEndings(room, 'killed', endings, Math.random);
-  say('frozen');
+  say('freezing tabs');
   const frozen = await measureEndings(room, 'frozen', endings, Math.random);
   return { name: '5 tabs, 2 of them hidden', heartbeatMs, closed, killed, frozen, quiet };
 }
 
 async function measureLossy(room: BenchRoom, { endings, lossyMs }: Size): Promise<Condition> {
-  say('20 % are lost: nothing ends');
+  say('20 % loss: no failures');
   const quiet = await watchQuiet(room, lossyMs);
-  say('tabs are killed');
+  say('killing tabs');
   const killed = await measureEndings(room, 'killed', endings, Math.random);
   const name = '5 tabs, 2 of them hidden, 20 % loss';
   return { name, heartbeatMs, closed: null, killed, frozen: null, quiet };

@@ -2,16 +2,16 @@ import { nowMs } from './endings.js';
 import { type BenchRoom, pause } from './room.js';
 import { type Seen, seenBy } from './seen.js';
 
-/** How often the traces are read: they keep no more than some thousand events. */
+/** Interval at which the traces are read. Each holds only a few thousand events. */
 const readEveryMs = 4_000;
 
-/** What every node saw while nothing ended. */
+/** Each node's observations during a period without failures. */
 export type Quiet = {
   readonly forMs: number;
   readonly seen: readonly (readonly Seen[])[];
 };
 
-/** Watches all tabs for so long. */
+/** Collects the observations of all tabs for `forMs`. */
 export async function watchQuiet(room: BenchRoom, forMs: number): Promise<Quiet> {
   const beganMs = nowMs();
   const since = room.tabs.map(() => beganMs);

@@ -11,7 +11,10 @@ const noticed = (suspectedMs: number, silentSinceMs: number, more: Partial<Notic
 });
 const figures = (...all: readonly Noticed[]): EndingFigures => ({ noticed: all, accusations: 0 });
 
-/** One node heard another after 100 and after 3,000 ms, and suspected it once in between. */
+/**
+ * In the quiet period, one node receives messages at 100 and 3,000 ms and suspects their sender once in
+ * between.
+ */
 const condition: Condition = {
   name: 'two tabs',
   heartbeatMs: 500,
@@ -22,26 +25,26 @@ const condition: Condition = {
     forMs: 60_000,
     seen: [
       [
-        { atMs: 100, what: 'heard', node: 'b' },
+        { atMs: 100, what: 'received', node: 'b' },
         { atMs: 2_000, what: 'suspected', node: 'b' },
-        { atMs: 3_000, what: 'heard', node: 'b' },
+        { atMs: 3_000, what: 'received', node: 'b' },
       ],
     ],
   },
 };
 
-test('the fixed timeout notices a killed tab when the measured detector does, in the mean', () => {
+test("the fixed timeout is chosen to match the real detector's mean detection time for a killed tab", () => {
   expect(equalTimeoutMs(condition)).toBe(1_700);
 });
 
-test('both stand in the table, over the same arrivals', () => {
+test('the table has a row for each detector, based on the same arrivals', () => {
   expect(tableOf([condition]).split('\n').slice(2)).toEqual([
     '| two tabs | phi and gossip | 140 / 140 | 1500 / 1600 | 3.0 | 1500 / 1500 | 90 / 90 | 0 | 1 | 1.0 | 60 |',
     '| two tabs | fixed, 1700 ms | 30 / 30 | 1500 / 1600 | 3.0 | 1650 / 1650 | - | - | 1 | 1.0 | 60 |',
   ]);
 });
 
-test('what was not measured is a dash', () => {
+test('shows a dash for values that were not measured', () => {
   const row = tableOf([{ ...condition, closed: null, frozen: null }]).split('\n')[2];
   expect(row).toBe('| two tabs | phi and gossip | - | 1500 / 1600 | 3.0 | - | - | - | 1 | 1.0 | 60 |');
 });

@@ -3,7 +3,10 @@ import type { EndingFigures, Noticed } from './endings.js';
 import { falseSuspicions } from './fixed-timeout.js';
 import type { Quiet } from './quiet.js';
 
-/** What was measured under one condition: what ended, and what was seen while nothing did. */
+/**
+ * The measurements under one network condition: detection times for each kind of failure, and a period
+ * without failures.
+ */
 export type Condition = {
   readonly name: string;
   readonly heartbeatMs: number;
@@ -21,19 +24,19 @@ const columns = [
   'killed, heartbeats',
   'frozen, ms',
   'trusted after a thaw, ms',
-  'accusations by the thawed',
+  'suspicions by the thawed node',
   'false suspicions',
-  'watched, min',
-  'an hour',
+  'observed, min',
+  'per hour',
 ] as const;
 
-/** A Markdown table, two rows a condition; times as median / worst. */
+/** Formats a Markdown table with two rows per condition. Times are shown as median / worst. */
 export function tableOf(conditions: readonly Condition[]): string {
   const lines = conditions.flatMap((condition) => [phiRow(condition), fixedRow(condition)]);
   return [columns, columns.map(() => '---'), ...lines].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
-/** The silence after which the fixed timeout notices a killed tab when the measured detector does, in the mean. */
+/** Returns the fixed timeout that would detect a killed tab as fast as the real detector does on average. */
 export function equalTimeoutMs({ killed }: Condition): number {
   const silences = killed.noticed.map(({ suspectedMs, silentSinceMs }) => suspectedMs - silentSinceMs);
   return silences.reduce((sum, silence) => sum + silence, 0) / silences.length;
@@ -56,7 +59,10 @@ function phiRow(condition: Condition): readonly string[] {
   ];
 }
 
-/** Over the same arrivals. What it would do after a thaw was not measured: the thawed node's own arrivals say nothing of it. */
+/**
+ * Builds the row for the fixed timeout, from the same arrivals. Its behaviour after a thaw is omitted,
+ * because the thawed node's arrivals do not determine it.
+ */
 function fixedRow(condition: Condition): readonly string[] {
   const { name, closed, killed, frozen, quiet } = condition;
   const timeoutMs = equalTimeoutMs(condition);

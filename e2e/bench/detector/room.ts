@@ -4,11 +4,11 @@ import { freeze, hide, launchWithBackground, openInRoom } from '../../support/ba
 import { openTab } from '../../support/tabs.js';
 import { browserOptions } from '../browser.js';
 
-/** One tab of the measured room, of whichever browser it is. */
+/** One tab of the benchmark room, in either browser. */
 export type BenchTab = {
   readonly id: string;
   readonly url: string;
-  /** Runs a function in the page; it sees nothing but what it is given. */
+  /** Runs a function in the page. The function can only access its argument, not its closure. */
   readonly run: <Given, Result>(
     script: (given: Given) => Result | Promise<Result>,
     given: Given,
@@ -20,7 +20,10 @@ export type HiddenTab = BenchTab & { readonly page: BackgroundPage };
 const waitMaxMs = 120_000;
 const lookEveryMs = 200;
 
-/** Visible tabs, which can be closed and killed, and hidden ones of another browser, which can be frozen. */
+/**
+ * A room of visible tabs, which can be closed or killed, and hidden tabs in a second browser, which can be
+ * frozen.
+ */
 export class BenchRoom {
   readonly #context: BrowserContext;
   readonly #browser: Browser;
@@ -39,7 +42,7 @@ export class BenchRoom {
     this.hidden = hidden;
   }
 
-  /** Opens a room of so many tabs, each linked to each. */
+  /** Opens a room with the given numbers of tabs and waits for a full mesh. */
   static async open(
     context: BrowserContext,
     origin: string,
@@ -73,46 +76,46 @@ export class BenchRoom {
 
   get host(): VisibleTab {
     const [host] = this.#visible;
-    if (host === undefined) throw new Error('a room has a host');
+    if (host === undefined) throw new Error('The room has no host tab.');
     return host;
   }
 
-  /** Starts reliable broadcast, which stands on the detector, and waits until every node runs. */
+  /** Starts reliable broadcast, which uses the failure detector, and waits until every node is running. */
   async start(): Promise<void> {
     await this.host.run(() => window.quorate.start({ protocol: 'reliable' }).then(() => null), null);
     for (const tab of this.tabs)
-      await until(() => tab.run(() => window.quorate.status().running, null), 'a node runs');
+      await until(() => tab.run(() => window.quorate.status().running, null), 'a node is running');
   }
 
-  /** Says goodbye. */
+  /** Closes the tab normally, so that it sends a goodbye. */
   async close({ page }: VisibleTab): Promise<void> {
     await page.close({ runBeforeUnload: false });
   }
 
-  /** Its renderer's process crashes, with its worker; nobody is told. */
+  /** Crashes the tab's renderer process, including its worker, without notifying its peers. */
   async kill({ page }: VisibleTab): Promise<void> {
     const session = await this.#context.newCDPSession(page);
     const crashed = page.waitForEvent('crash');
-    session.send('Page.crash').catch(() => 'the page that should answer has crashed');
+    session.send('Page.crash').catch(() => 'the page crashed before it could respond');
     await crashed;
   }
 
-  /** What it answers with thaws it. */
+  /** Freezes the tab and returns a function that resumes it. */
   freeze({ page }: HiddenTab): Promise<() => Promise<void>> {
     return freeze(page);
   }
 
-  /** Opens the address of a tab that has ended: the same node again, linked to all. */
+  /** Reopens a failed tab's URL as the same node and waits until it is linked to all others. */
   async reopen(ended: VisibleTab): Promise<VisibleTab> {
     if (!ended.page.isClosed()) await ended.page.close();
     const back = await visibleTab(this.#context, ended.url);
     this.#visible = this.#visible.map((tab) => (tab === ended ? back : tab));
     await this.#meshed();
-    await until(() => back.run(() => window.quorate.status().running, null), 'the node runs again');
+    await until(() => back.run(() => window.quorate.status().running, null), 'the node is running again');
     return back;
   }
 
-  /** Each message on any link of the lab is lost with this chance. */
+  /** Drops each data plane message with probability `rate`. */
   async lose(rate: number): Promise<void> {
     await this.host.run(
       (given) =>
@@ -155,7 +158,7 @@ async function hiddenTab(browser: Browser, url: string): Promise<HiddenTab> {
   return { ...(await tabOf((text) => page.evaluate(text))), url: page.url(), page };
 }
 
-/** As text: the two browsers' libraries have different types for what they evaluate. */
+/** Scripts are passed as text, because Playwright and Puppeteer have incompatible types for `evaluate`. */
 async function tabOf(evaluate: (text: string) => Promise<unknown>): Promise<Pick<BenchTab, 'id' | 'run'>> {
   const run: BenchTab['run'] = async <Given, Result>(
     script: (given: Given) => Result | Promise<Result>,
@@ -164,11 +167,11 @@ async function tabOf(evaluate: (text: string) => Promise<unknown>): Promise<Pick
   return { id: await run(() => window.quorate.nodeId(), null), run };
 }
 
-/** Waits until it is so; throws with `what` when it does not become so. */
+/** Polls until the condition is true. Throws an error that mentions `what` after two minutes. */
 export async function until(isSo: () => Promise<boolean>, what: string): Promise<void> {
   const endMs = performance.now() + waitMaxMs;
   while (!(await isSo())) {
-    if (performance.now() > endMs) throw new Error(`waited in vain: ${what}`);
+    if (performance.now() > endMs) throw new Error(`Timed out waiting until ${what}.`);
     await pause(lookEveryMs);
   }
 }

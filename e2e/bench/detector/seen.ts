@@ -1,16 +1,16 @@
 import type { BenchTab } from './room.js';
 
 /**
- * What one node saw of another, by the machine's clock: a message of its detector, an end of the link to it, and what its
- * own detector came to believe.
+ * One node's observation of another, with its wall-clock time: a detector message, a closed link, or a change
+ * between suspected and trusted.
  */
 export type Seen = {
   readonly atMs: number;
-  readonly what: 'heard' | 'link-ended' | 'suspected' | 'trusted';
+  readonly what: 'received' | 'link-ended' | 'suspected' | 'trusted';
   readonly node: string;
 };
 
-/** What the tab's own node saw in this run after `sinceMs`, oldest first. */
+/** Returns the observations of the tab's own node in the current run after `sinceMs`, oldest first. */
 export function seenBy(tab: BenchTab, sinceMs: number): Promise<readonly Seen[]> {
   return tab.run((since: number): Seen[] => {
     const [self, { run }] = [window.quorate.nodeId(), window.quorate.status()];
@@ -23,7 +23,7 @@ export function seenBy(tab: BenchTab, sinceMs: number): Promise<readonly Seen[]>
       if (event.node !== self || event.run !== run || atMs <= since) return [];
       switch (event.type) {
         case 'delivered':
-          return event.instance === 'detector' ? [{ atMs, what: 'heard', node: event.from }] : [];
+          return event.instance === 'detector' ? [{ atMs, what: 'received', node: event.from }] : [];
         case 'peer':
           return event.instance === 'server' && !event.up
             ? [{ atMs, what: 'link-ended', node: event.peer }]
@@ -39,7 +39,7 @@ export function seenBy(tab: BenchTab, sinceMs: number): Promise<readonly Seen[]>
   }, sinceMs);
 }
 
-/** The first of these of that node; null for none. */
+/** Returns the first observation of the given kind about `node`, or null if there is none. */
 export function firstOf(seen: readonly Seen[], what: Seen['what'], node: string): Seen | null {
   return seen.find((one) => one.what === what && one.node === node) ?? null;
 }

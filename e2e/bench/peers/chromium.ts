@@ -4,7 +4,10 @@ import { type BrowserContext, chromium } from '@playwright/test';
 import { browserOptions } from '../browser.js';
 import { freePorts, type Processes, textOf } from './processes.js';
 
-/** Starts a browser whose tabs are hidden when another one is in front: those that Playwright starts always count as visible. */
+/**
+ * Starts a Chromium in which background tabs are hidden. In a browser that Playwright launches, all tabs
+ * count as visible.
+ */
 export async function startChromium(processes: Processes): Promise<BrowserContext> {
   const { executablePath = chromium.executablePath(), args = [] } = browserOptions();
   const [port] = await freePorts(1);
@@ -13,10 +16,10 @@ export async function startChromium(processes: Processes): Promise<BrowserContex
   processes.start(executablePath, [...args, ...own, 'about:blank']);
   const url = `http://127.0.0.1:${port}`;
   await processes.until(async () => (await textOf(`${url}/json/version`)) !== '', 'the browser has started');
-  // Its socket is where paths are short.
+  // Chromium creates its singleton socket outside the profile, where the path is short enough.
   processes.remove(path.dirname(readlinkSync(path.join(profile, 'SingletonSocket'))));
   const options = { noDefaults: true, artifactsDir: processes.folder };
   const [context] = (await chromium.connectOverCDP(url, options)).contexts();
-  if (context === undefined) throw new Error('a browser has a context');
+  if (context === undefined) throw new Error('The browser has no default context.');
   return context;
 }

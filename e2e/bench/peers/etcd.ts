@@ -4,7 +4,7 @@ import path from 'node:path';
 import { freePorts, type Processes, textOf } from './processes.js';
 import type { Peer } from './writes.js';
 
-/** Starts so many members of one cluster, with etcd's defaults, and connects to their leader. */
+/** Starts an etcd cluster of `count` members with default settings and connects to its leader. */
 export async function startEtcd(processes: Processes, program: string, count: number): Promise<Peer> {
   const ports = await freePorts(2 * count);
   const members = Array.from({ length: count }, (_, i) => ({
@@ -39,7 +39,10 @@ export async function startEtcd(processes: Processes, program: string, count: nu
   };
 }
 
-/** One call of gRPC, which is a request of HTTP/2 with a message behind five bytes, and a status in its trailers. */
+/**
+ * Makes one gRPC Put call: an HTTP/2 request whose message has a five-byte prefix, and whose status arrives
+ * in the trailers.
+ */
 function put(session: http2.ClientHttp2Session, key: string, value: string): Promise<void> {
   return new Promise((resolve, reject) => {
     const call = session.request({
@@ -53,14 +56,17 @@ function put(session: http2.ClientHttp2Session, key: string, value: string): Pro
       if (status === '0') resolve();
       else if (status !== undefined) reject(new Error(`etcd: ${status} ${headers['grpc-message']}`));
     };
-    // A call that fails at once has its status in the headers.
+    // A call that fails immediately has its status in the headers.
     call.on('response', onStatus).on('trailers', onStatus).on('error', reject);
     call.resume();
     call.end(putRequest(key, value));
   });
 }
 
-/** A `PutRequest` of Protocol Buffers: field 1 is the key, field 2 the value, each shorter than 128 bytes. */
+/**
+ * Encodes a Protocol Buffers `PutRequest`. Field 1 is the key and field 2 the value, and each must be shorter
+ * than 128 bytes.
+ */
 function putRequest(key: string, value: string): Buffer {
   const [keyBytes, valueBytes] = [Buffer.from(key), Buffer.from(value)];
   const message = [

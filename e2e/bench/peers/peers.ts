@@ -18,7 +18,10 @@ import type { PeersFigures } from './report.js';
 import { measurePeer, type Peer, type WriteFigures } from './writes.js';
 import { startZookeeper } from './zookeeper.js';
 
-/** Slow machines are no leaders that have gone: each protocol waits about as long as the system beside it, or as long as it can. */
+/**
+ * Timeouts close to those of the compared system, or as long as allowed, so that a slow machine is not
+ * mistaken for a failed leader.
+ */
 const ours = {
   raft: { name: 'Raft', options: patient },
   zab: { name: 'ZAB', options: { tickMs: 250, syncLimit: 20, initLimit: 100 } },
@@ -27,8 +30,8 @@ const ours = {
 type Say = (text: string) => void;
 
 /**
- * Raft beside etcd, ZAB beside ZooKeeper, and the bare loop before and after them: whatever else had been started has ended while
- * one is measured. Throws `UsageError` when a program is missing.
+ * Compares Raft with etcd and ZAB with ZooKeeper, and measures the bare replication loop before and after.
+ * Only one system runs at a time. Throws `UsageError` if a required program is missing.
  */
 export async function measurePeers({ tabs, size }: PeersOptions, say: Say): Promise<PeersFigures> {
   const etcd = find('etcd', '/usr/bin', 'etcd-server');
@@ -87,7 +90,7 @@ function pooled(before: DurableFigures, after: DurableFigures): WriteFigures {
   };
 }
 
-/** At the leader's tab, which is in front of the others. */
+/** Measures a Quorate protocol from the leader's tab, which is in the foreground. */
 async function measureOurs(
   context: BrowserContext,
   url: string,

@@ -7,37 +7,40 @@ import process from 'node:process';
 import { until } from '../detector/room.js';
 import { UsageError } from '../options.js';
 
-/** Programs that run beside this one, and a folder for their data. All of it goes with this process, however that ends. */
+/**
+ * A set of child processes and a temporary folder for their data. Both are cleaned up when this process
+ * exits.
+ */
 export class Processes {
   readonly folder: string;
   readonly #log: string;
   #running: readonly ChildProcess[] = [];
   #elsewhere: readonly string[] = [];
 
-  /** `within`: the folder to make theirs in. */
+  /** Creates the temporary folder inside `within`. */
   constructor(within: string) {
     this.folder = mkdtempSync(path.join(within, 'quorate-peers-'));
     this.#log = path.join(this.folder, 'log');
     process.once('exit', () => this.end());
-    // Without these a signal would end this process with no `exit`.
+    // Without these handlers, a signal would terminate this process without an `exit` event.
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
       process.once(signal, () => process.exit(1));
   }
 
   start(command: string, args: readonly string[]): void {
     const log = openSync(this.#log, 'a');
-    // Each leads a group, so that its own children can be ended with it.
+    // Each child leads its own process group, so that its descendants can be killed with it.
     const child = spawn(command, args, { stdio: ['ignore', log, log], detached: true });
     closeSync(log);
     this.#running = [...this.#running, child];
   }
 
-  /** Has this removed at the end, too, which a program has made outside of the folder. */
+  /** Registers a path outside the temporary folder for removal on exit. */
   remove(place: string): void {
     this.#elsewhere = [...this.#elsewhere, place];
   }
 
-  /** Throws what the programs have said when one of them ends before it is so. */
+  /** Polls until the condition is true. Throws with the children's output if one of them exits first. */
   async until(isSo: () => Promise<boolean>, what: string): Promise<void> {
     await until(() => {
       const ended = this.#running.find((child) => !runs(child));
@@ -47,14 +50,14 @@ export class Processes {
     }, what);
   }
 
-  /** Ends all that run, and resolves once they have. */
+  /** Kills all child processes and resolves once they have exited. */
   async stop(): Promise<void> {
     const ending = this.#running.filter(runs).map((child) => once(child, 'exit'));
     this.#kill();
     await Promise.all(ending);
   }
 
-  /** Ends all that run and removes their data, at once. */
+  /** Synchronously kills all child processes and deletes their data. */
   end(): void {
     this.#kill();
     for (const place of [this.folder, ...this.#elsewhere])
@@ -70,7 +73,10 @@ export class Processes {
 
 const runs = ({ exitCode, signalCode }: ChildProcess): boolean => exitCode === null && signalCode === null;
 
-/** Where a program is, on PATH or where Debian puts it. Throws `UsageError` with the package that has it. */
+/**
+ * Returns the path of a program, searching PATH and then `debianFolder`. Throws a `UsageError` that names the
+ * Debian package if it is missing.
+ */
 export function find(program: string, debianFolder: string, debianPackage: string): string {
   const folders = [...(process.env['PATH'] ?? '').split(path.delimiter), debianFolder];
   const found = folders.map((folder) => path.join(folder, program)).find((file) => existsSync(file));
@@ -79,7 +85,7 @@ export function find(program: string, debianFolder: string, debianPackage: strin
   return found;
 }
 
-/** So many ports of loopback that nobody uses. */
+/** Returns `count` unused loopback ports. */
 export async function freePorts(count: number): Promise<readonly number[]> {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
   await Promise.all(servers.map((server) => once(server, 'listening')));
@@ -90,11 +96,11 @@ export async function freePorts(count: number): Promise<readonly number[]> {
 
 function portOf(server: Server): number {
   const address = server.address();
-  if (address === null || typeof address === 'string') throw new Error('a server on loopback has a port');
+  if (address === null || typeof address === 'string') throw new Error('The server is not listening on a TCP port.');
   return address.port;
 }
 
-/** What a server answers with; empty as long as nobody listens there. */
+/** Returns the response body of a GET request, or an empty string if the server is not reachable. */
 export async function textOf(url: string): Promise<string> {
   const response = await fetch(url).catch(() => null);
   return (await response?.text()) ?? '';

@@ -29,7 +29,7 @@ const figures: PeersFigures = {
   pairs: [{ ours: figuresOf('Raft', 6, 1_000, 2), peer: figuresOf('etcd 3', 3, 4_000) }],
 };
 
-test('ours are held against the peer and the bare loop, the peer against the loop alone', () => {
+test('compares Quorate with the other system and the bare loop, and the other system with the bare loop only', () => {
   const cells = peersTextOf(figures)
     .split('\n')
     .slice(-3)
@@ -45,7 +45,7 @@ test('ours are held against the peer and the bare loop, the peer against the loo
   ]);
 });
 
-test('the JSON has each pair’s ratios beside its figures', () => {
+test("includes each pair's ratios in the JSON output", () => {
   expect(JSON.parse(peersJsonOf(figures))).toMatchObject({
     tabs: 5,
     pairs: [

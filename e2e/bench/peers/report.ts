@@ -10,7 +10,7 @@ export type PeersFigures = {
   readonly pairs: readonly { readonly ours: WriteFigures; readonly peer: WriteFigures }[];
 };
 
-/** What each of our figures is of the peer's, and each figure of the bare loop's. */
+/** Results divided by those of a reference, which is either the other system or the bare loop. */
 type Ratios = { readonly p50: number; readonly p95: number; readonly perSecond: number };
 
 function ratiosOf(figures: WriteFigures, reference: WriteFigures): Ratios {
@@ -21,14 +21,17 @@ function ratiosOf(figures: WriteFigures, reference: WriteFigures): Ratios {
   };
 }
 
-/** The report as plain text: below 1 a latency is better than its reference's, above 1 a number of writes is. */
+/**
+ * Formats the comparison as plain text. A latency ratio below 1, or a throughput ratio above 1, is better
+ * than the reference.
+ */
 export function peersTextOf({ machine, tabs, size, bare, pairs }: PeersFigures): string {
   const header = ['', 'p50', 'x peer', 'x bare', 'p95', 'x peer', 'x bare', 'writes', 'x peer', 'x bare'];
   const rows = pairs.flatMap(({ ours, peer }) => [rowOf(ours, peer, bare), rowOf(peer, null, bare)]);
   return [
-    `${tabs} tabs beside ${tabs} processes of other systems, ${size} run, ${machine.date}`,
+    `${tabs} tabs compared with ${tabs} processes of other systems, ${size} run, ${machine.date}`,
     placeOf(machine),
-    'One durable write of 64 bytes at a time, and writes a second with 256 in flight; ours from the leader’s tab, the only visible one.',
+    'Latency of sequential durable 64-byte writes, and writes per second with 256 in flight. Quorate is measured from the leader’s tab, the only visible one.',
     '',
     ...aligned([header, ...rows, rowOf(bare, null, null)]),
   ].join('\n');

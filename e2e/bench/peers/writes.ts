@@ -2,7 +2,7 @@ import { inFlight, valueBytes } from '../commits.js';
 import type { BenchSize } from '../options.js';
 import { median, type Summary, summarise } from '../statistics.js';
 
-/** A system beside which ours is measured, and a connection to its leader. */
+/** A connection to the leader of a system that Quorate is compared with. */
 export type Peer = {
   readonly name: string;
   /** Resolves once the write is committed. */
@@ -12,14 +12,17 @@ export type Peer = {
 
 export type WriteFigures = {
   readonly name: string;
-  /** ms of one write at a time. */
+  /** Latency of sequential writes, in milliseconds. */
   readonly latency: Summary;
-  /** With 256 in flight. */
+  /** Writes per second with 256 in flight. */
   readonly perSecond: number;
   readonly elections: number;
 };
 
-/** The keys that are written, as in our own clusters: some in turn by one write at a time, and one by each write in flight. */
+/**
+ * The same keys as in Quorate's own benchmark: 16 that sequential writes cycle through, and one for each
+ * concurrent write.
+ */
 export const keys = {
   latency: Array.from({ length: 16 }, (_, i) => `/bench/latency/${i}`),
   load: Array.from({ length: inFlight }, (_, i) => `/bench/load/${i}`),
@@ -27,7 +30,10 @@ export const keys = {
 
 const value = 'v'.repeat(valueBytes);
 
-/** Writes as `commits.ts` does in a tab: as much to warm up, as often, with values as long. Closes the connection. */
+/**
+ * Runs the workload of `commits.ts` against another system, with the same warm-up, counts and value size.
+ * Closes the connection afterwards.
+ */
 export async function measurePeer({ name, put, close }: Peer, size: BenchSize): Promise<WriteFigures> {
   await putManyAtOnce(put, size.warmUpMs);
   await putOneByOne(put, size.warmUp);

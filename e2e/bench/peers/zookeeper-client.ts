@@ -2,16 +2,19 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { connectRequest, createRequest, Messages, replyOf, setDataRequest } from './zookeeper-wire.js';
 
-/** The longest that a server with ticks of two seconds allows. Nobody pings, so a session must not be idle for as long. */
+/**
+ * The longest session timeout that a server with two-second ticks allows. This client sends no pings, so it
+ * must not be idle for that long.
+ */
 const sessionTimeoutMs = 40_000;
 
 type Waiting = { readonly resolve: (answer: Buffer) => void; readonly reject: (error: Error) => void };
 
-/** One session, which sends requests without waiting for the answers to earlier ones. */
+/** A minimal ZooKeeper client with one session and pipelined requests. */
 export class ZookeeperClient {
   readonly #socket: Socket;
   readonly #messages = new Messages();
-  /** Answers come in the order of their requests. */
+  /** Pending requests. Responses arrive in request order. */
   #waiting: Waiting[] = [];
   #xid = 0;
 

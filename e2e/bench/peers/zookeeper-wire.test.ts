@@ -1,34 +1,34 @@
 import { expect, test } from 'vitest';
 import { connectRequest, createRequest, Messages, replyOf, setDataRequest } from './zookeeper-wire.js';
 
-/** Bytes in hexadecimal, which may have spaces between the fields. */
+/** Parses hexadecimal bytes, ignoring spaces. */
 const bytes = (hex: string): Buffer => Buffer.from(hex.replaceAll(' ', ''), 'hex');
 
-test('a session is asked for with no last zxid, session or password', () => {
+test('encodes a connect request with no last zxid, session ID or password', () => {
   const password = `00000010 ${'00'.repeat(16)}`;
   expect(connectRequest(40_000)).toEqual(
     bytes(`0000002c 00000000 0000000000000000 00009c40 0000000000000000 ${password}`),
   );
 });
 
-test('a node is made empty, lasting, and open to the world', () => {
+test('encodes a create request for an empty persistent znode with an open ACL', () => {
   const world = '0000001f 00000005 776f726c64 00000006 616e796f6e65';
   expect(createRequest(7, '/a')).toEqual(
     bytes(`00000031 00000007 00000001 00000002 2f61 00000000 00000001 ${world} 00000000`),
   );
 });
 
-test('data is set whatever version is there', () => {
+test('encodes a setData request that matches any version', () => {
   expect(setDataRequest(8, '/a', 'v')).toEqual(
     bytes('00000017 00000008 00000005 00000002 2f61 00000001 76 ffffffff'),
   );
 });
 
-test('an answer tells which request it is for, and what went wrong', () => {
+test('parses the request ID and error code of a response', () => {
   expect(replyOf(bytes('00000007 0000000100000002 ffffff92'))).toEqual({ xid: 7, error: -110 });
 });
 
-test('messages come whole, wherever their stream was cut', () => {
+test('reassembles messages wherever the stream is split', () => {
   const stream = bytes('00000002 aabb 00000000 00000001 cc');
   const expected = [bytes('aabb'), bytes(''), bytes('cc')];
   for (let cut = 0; cut <= stream.length; cut += 1) {

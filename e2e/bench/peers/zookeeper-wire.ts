@@ -1,19 +1,19 @@
 /*
- * What ZooKeeper's clients send (its zookeeper.jute): numbers are big-endian, and each text, buffer and message has its length
- * before it.
+ * Encodes ZooKeeper client requests (see zookeeper.jute). Numbers are big-endian, and strings, buffers and
+ * messages are length-prefixed.
  */
 
 const types = { create: 1, setData: 5 } as const;
 const everything = 31;
 const anyVersion = -1;
 
-/** Opens a session that ends when nothing is asked in it for so long. */
+/** Encodes a request for a new session that expires after `sessionTimeoutMs` of inactivity. */
 export function connectRequest(sessionTimeoutMs: number): Buffer {
   const [protocol, lastZxid, session, password] = [int(0), long(0n), long(0n), buffer(Buffer.alloc(16))];
   return message(protocol, lastZxid, int(sessionTimeoutMs), session, password);
 }
 
-/** Makes an empty node that lasts, with which anybody may do anything. */
+/** Encodes a request to create an empty persistent znode with an open ACL. */
 export function createRequest(xid: number, path: string): Buffer {
   const access = [int(1), int(everything), text('world'), text('anyone')];
   const persistent = int(0);
@@ -24,16 +24,16 @@ export function setDataRequest(xid: number, path: string, data: string): Buffer 
   return message(int(xid), int(types.setData), text(path), text(data), int(anyVersion));
 }
 
-/** What every answer but the first begins with. `error` is 0 when all went well. */
+/** Parses the header of any response except the connect response. `error` is 0 on success. */
 export function replyOf(answer: Buffer): { readonly xid: number; readonly error: number } {
   return { xid: answer.readInt32BE(0), error: answer.readInt32BE(12) };
 }
 
-/** Puts together the messages of a stream, whose parts may end anywhere. */
+/** Reassembles length-prefixed messages from a stream that may be split at any byte. */
 export class Messages {
   #rest: Buffer = Buffer.alloc(0);
 
-  /** The messages that this part completes, without their lengths. */
+  /** Adds a chunk and returns the messages that it completes, without their length prefixes. */
   take(part: Buffer): readonly Buffer[] {
     const all = this.#rest.length === 0 ? part : Buffer.concat([this.#rest, part]);
     const complete: Buffer[] = [];

@@ -6,16 +6,19 @@ import { freePorts, type Processes } from './processes.js';
 import { keys, type Peer } from './writes.js';
 import { ZookeeperClient } from './zookeeper-client.js';
 
-/** Where Java and the classes of ZooKeeper are. */
+/** Paths of the Java executable and of ZooKeeper's JAR files. */
 export type JavaPrograms = { readonly java: string; readonly classes: readonly string[] };
 
-/** A server does more at a time for many sessions than for one: with sixteen it took up to twice the writes a second, with more no more. */
+/**
+ * Number of client sessions. Sixteen sessions reached up to twice the throughput of one, and more gave no
+ * further gain.
+ */
 const sessionCount = 16;
 
-/** Ticks and limits of the example that comes with it. */
+/** The tick time and limits from ZooKeeper's sample configuration. */
 const timing = ['tickTime=2000', 'initLimit=10', 'syncLimit=5'] as const;
 
-/** Starts an ensemble of so many servers, and connects to their leader. */
+/** Starts a ZooKeeper ensemble of `count` servers and connects to its leader. */
 export async function startZookeeper(
   processes: Processes,
   { java, classes }: JavaPrograms,
@@ -36,7 +39,7 @@ export async function startZookeeper(
     const settings = [`dataDir=${folder}`, ...client, ...timing, ...ensemble];
     writeFileSync(path.join(folder, 'zoo.cfg'), settings.join('\n'));
     processes.start(java, [
-      // Its figures about itself would stay behind in the folder for temporary files.
+      // The JVM's performance data would be left behind in the temporary directory.
       '-XX:-UsePerfData',
       '-Dorg.slf4j.simpleLogger.defaultLogLevel=error',
       ...['-cp', classes.join(path.delimiter)],
@@ -55,7 +58,10 @@ export async function startZookeeper(
   return { name: `ZooKeeper ${leader.version}`, ...(await writerTo(leader.port)) };
 }
 
-/** Makes the nodes, which ZooKeeper only lets be written then, and writes in each session in turn. */
+/**
+ * Creates the znodes, which must exist before they can be written, and returns a writer that uses the
+ * sessions in round-robin order.
+ */
 async function writerTo(port: number): Promise<Pick<Peer, 'put' | 'close'>> {
   const first = await ZookeeperClient.connect(port);
   const others = Array.from({ length: sessionCount - 1 }, () => ZookeeperClient.connect(port));
@@ -74,7 +80,7 @@ async function writerTo(port: number): Promise<Pick<Peer, 'put' | 'close'>> {
   };
 }
 
-/** What a server says of itself; empty as long as it doesn't listen. */
+/** Returns a server's response to the `srvr` command, or an empty string if it is not listening yet. */
 async function stateOf(port: number): Promise<string> {
   const socket = connect(port, '127.0.0.1');
   socket.write('srvr');

@@ -3,7 +3,10 @@ import { hasDisk, removeDisk } from '../../../client/src/node/disk/index.js';
 import type { Kind } from './protocol.js';
 import { RemoteDisk } from './remote-disk.js';
 
-/* Runs the disks' acceptance suite in a page, with each disk in a worker, and opens disks by hand. */
+/*
+ * Test page that runs the disk acceptance suite, with each disk in its own worker, and lets tests open disks
+ * directly.
+ */
 let made = 0;
 const held = new Map<number, RemoteDisk>();
 
@@ -42,7 +45,7 @@ const codeOf = async (promise: Promise<unknown>): Promise<string> => {
 
 const harness = {
   cases: (): string[] => diskAcceptance.map(({ name }) => name),
-  /** Runs one case; answers `ok`, or says what went wrong. */
+  /** Runs one acceptance case. Returns `ok` or the error message. */
   run: async (name: string, kind: Kind): Promise<string> => {
     const found = diskAcceptance.find((one) => one.name === name);
     if (found === undefined) return 'no such case';
@@ -58,7 +61,10 @@ const harness = {
   },
   hasDisk,
   removeDisk: (nodeId: string) => codeOf(removeDisk(nodeId)),
-  /** Opens a disk under a number, in a worker of its own: its kind, or the code of its error. */
+  /**
+   * Opens a disk in a new worker and stores it under `slot`. Returns its kind and whether it was created, or
+   * the error code.
+   */
   hold: async (slot: number, kind: Kind, nodeId: string, generation: number | null, mustExist = false) => {
     const disk = new RemoteDisk();
     held.set(slot, disk);
@@ -69,7 +75,7 @@ const harness = {
       return error instanceof DiskError ? error.code : String(error);
     }
   },
-  /** Sets `key` in area `a`. */
+  /** Writes `key` to the storage area `a`. */
   set: (slot: number, key: string): Promise<string> => {
     const disk = held.get(slot);
     if (disk === undefined) return Promise.resolve('no such disk');

@@ -2,7 +2,7 @@ import type { DiskErrorCode, DiskStats, StoredImage, StoredOp } from '@quorate/s
 
 export type Kind = 'opfs' | 'indexeddb' | 'any';
 
-/** What the page asks the worker that holds the disk. */
+/** A request from the test page to the worker that holds the disk. */
 export type Request =
   | {
       readonly call: 'start';
@@ -24,7 +24,10 @@ export type Answer = {
   readonly stats?: DiskStats;
   readonly kind?: 'opfs' | 'indexeddb';
   readonly created?: boolean;
-  /** Of a measurement: ms of each write, one after the other, and writes a second with many in flight. */
+  /**
+   * Result of `measure`: the duration of each sequential write in milliseconds. `perSecond` is the throughput
+   * with many writes in flight.
+   */
   readonly oneMs?: readonly number[];
   readonly perSecond?: number;
 };

@@ -1,7 +1,7 @@
 import { type Disk, DiskError, type StoredImage, type StoredOp } from '@quorate/shared/host';
 import type { Answer, FromWorker, Kind, Request, ToWorker } from './protocol.js';
 
-/** A disk in a worker of its own, which can be terminated. */
+/** A proxy for a disk that runs in its own worker, so that tests can kill it. */
 export class RemoteDisk implements Disk {
   readonly #worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
   readonly #answers = new Map<number, (answer: Answer) => void>();

@@ -2,7 +2,7 @@ import { type Disk, DiskError, type DiskStats } from '@quorate/shared/host';
 import { openDisk, openIndexedDbDisk, openOpfsDisk } from '../../../client/src/node/disk/index.js';
 import type { Answer, FromWorker, Request, ToWorker } from './protocol.js';
 
-/* Holds a disk, as the lab's worker does, for a page that tests it. */
+/* Worker that holds a disk for the test page, in the same way as the node worker. */
 let disk: (Disk & { stats(): DiskStats }) | null = null;
 const openers = { opfs: openOpfsDisk, indexeddb: openIndexedDbDisk, any: openDisk };
 
@@ -24,7 +24,7 @@ async function handle(request: Request, answer: (given: Answer) => void): Promis
     disk = opened.disk;
     return answer({ error: null, kind: opened.kind, created: opened.created });
   }
-  if (disk === null) throw new Error('the disk was not started');
+  if (disk === null) throw new Error('The disk has not been started.');
   switch (request.call) {
     case 'open':
       return disk.open(request.area, (error, image) => answer({ error: describe(error), image }));
@@ -46,7 +46,10 @@ async function handle(request: Request, answer: (given: Answer) => void): Promis
   }
 }
 
-/** Writes of the platform below the disk throw from now on, as on a full disk: IndexedDB tries each twice. */
+/**
+ * Makes all further writes to the underlying storage throw, as on a full disk. One failure would not suffice,
+ * because the IndexedDB disk retries.
+ */
 function failNext(): void {
   for (const [type, method] of [
     ['FileSystemSyncAccessHandle', 'write'],
@@ -55,7 +58,7 @@ function failNext(): void {
     const prototype: unknown = Reflect.get(globalThis, type)?.prototype;
     if (typeof prototype !== 'object' || prototype === null) continue;
     Reflect.set(prototype, method, () => {
-      throw new DOMException('no room left', 'QuotaExceededError');
+      throw new DOMException('The disk is full.', 'QuotaExceededError');
     });
   }
 }

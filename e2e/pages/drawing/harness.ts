@@ -3,20 +3,20 @@ import { SoloApp } from '../../../client/src/live/solo-app.js';
 import { mount } from '../../../client/src/views/index.js';
 
 /*
- * The Stage over a trace that a class of gossip nodes has told in virtual time, told once more. The page's clock goes on by a sixtieth of a second
- * with each of the browser's frames, however long that takes: so a busy machine draws the same pictures as an idle one.
+ * Benchmark page that replays a simulated gossip trace in the cluster view. The page's clock advances by 1/60
+ * s per browser frame, however long that takes, so a busy machine renders the same frames as an idle one.
  */
 
 const nodes = 30;
-/** Ten times slower than real time: messages can be followed, and nodes leave nothing out. */
+/** One tenth of real time, at which messages are animated and nodes trace every event. */
 const pace = 0.1;
-/** With these a class tells some two thousand events a second. */
+/** At this broadcast interval, the room emits about two thousand trace events per second. */
 const broadcastEveryMs = 130;
 const frameMs = 1_000 / 60;
 
 type Told = { readonly atMs: number; readonly events: readonly TraceEvent[] };
 
-/** Its class stands still, and its screen is told what the harness plays. */
+/** An app whose UI receives the trace events that the harness replays, instead of those of its simulation. */
 class RecordedApp extends SoloApp {
   tell: (events: readonly TraceEvent[]) => void = () => undefined;
 
@@ -28,15 +28,15 @@ class RecordedApp extends SoloApp {
 
 const app = new RecordedApp(nodes);
 const told: Told[] = [];
-/** Of the page, once something is played. */
+/** The page's fake clock during playback. */
 let nowMs = performance.now();
 const beganMs = nowMs;
 const callbacks: FrameRequestCallback[] = [];
 const nextFrame = window.requestAnimationFrame.bind(window);
-/** The canvases that were drawn in this frame, each as often as it was. */
+/** The canvases drawn in the current frame, with one element per draw. */
 let drawn: HTMLCanvasElement[] = [];
 
-/** Answers with the number of events a second. */
+/** Records `seconds` of trace and returns the number of events per second. */
 async function record(seconds: number): Promise<number> {
   await app.host('Ada');
   const { lesson } = app;
@@ -59,15 +59,15 @@ async function record(seconds: number): Promise<number> {
     tabs[i % nodes]?.quorate.broadcast(`word ${i}`).catch((error: unknown) => console.error(error));
     lesson.advance(broadcastEveryMs);
   }
-  // From now on the class stands still.
+  // Stop the simulation for the rest of the benchmark.
   lesson.advance = () => undefined;
   return told.reduce((sum, { events }) => sum + events.length, 0) / seconds;
 }
 
-/** Shows the Stage, before anything was told. */
+/** Mounts the cluster view, before any event is replayed. */
 function show(): void {
   const place = document.getElementById('app');
-  if (place === null) throw new Error('the page has no place for the app');
+  if (place === null) throw new Error('The page has no #app element.');
   performance.now = () => nowMs;
   window.requestAnimationFrame = (callback) => callbacks.push(callback);
   const { clearRect } = CanvasRenderingContext2D.prototype;
@@ -79,7 +79,7 @@ function show(): void {
   mount(app, place);
 }
 
-/** Lets so many frames go by; answers with the number of those in which something was drawn. */
+/** Plays `frames` frames and returns the number in which anything was drawn. */
 async function play(frames: number): Promise<number> {
   let count = 0;
   for (let frame = 0; frame < frames; frame += 1) {
@@ -92,7 +92,7 @@ async function play(frames: number): Promise<number> {
       );
     drawn = [];
     for (const callback of callbacks.splice(0)) callback(nowMs);
-    if (drawn.length > new Set(drawn).size) throw new Error('a canvas was drawn twice for one moment');
+    if (drawn.length > new Set(drawn).size) throw new Error('A canvas was drawn twice in one frame.');
     if (drawn.length > 0) count += 1;
   }
   return count;

@@ -11,8 +11,8 @@ import { nodeIdOf, verify } from '../../../client/src/node/keys/index.js';
 import { RemoteDisk } from '../disk/remote-disk.js';
 
 /*
- * A tab that becomes a node and opens its disk in a worker, as the app does. With ?room=ROOM&name=NAME it does so at
- * once, as by a link.
+ * Test page that claims a node identity and opens its disk in a worker, as the app does. With
+ * `?room=ROOM&name=NAME` it does so on load.
  */
 let claimed: Claim | null = null;
 let disk: RemoteDisk | null = null;
@@ -25,7 +25,7 @@ type Outcome = {
   readonly origin: Claim['origin'];
   readonly generation: number;
   readonly disk: string;
-  /** How often the page was told that it waits for a lease. */
+  /** Number of times that the claim reported waiting for a lease. */
   readonly waited: number;
 };
 
@@ -58,19 +58,21 @@ const room = query.get('room');
 const byLink = room === null ? null : become({ room, name: query.get('name') ?? '' });
 
 const harness = {
-  /** Who this tab has become by its link. */
+  /** Returns the identity that this tab claimed from its URL. */
   me: () => {
-    if (byLink === null) throw new Error('this page has no room');
+    if (byLink === null) throw new Error('The URL has no room parameter.');
     return byLink;
   },
   claim: (options: ClaimOptions) => become(options),
-  /** Opens a room: the key comes before the code. */
+  /** Claims an identity as the creator of a room, whose key is generated before the room code is known. */
   open: async (code: string, name: string) => {
     const fresh = await createIdentity();
     const outcome = await become({ room: code, name, fresh });
     return { ...outcome, fresh: fresh.nodeId };
   },
-  /** Whether the tab's signature proves its id, and nothing else. */
+  /**
+   * Returns whether the tab's key matches its node ID and its signature verifies only for the signed message.
+   */
   signs: async (): Promise<boolean> => {
     if (claimed === null) return false;
     const { publicKey, nodeId, sign } = claimed.identity;

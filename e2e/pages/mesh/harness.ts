@@ -8,8 +8,8 @@ import {
 import { virtualIdentity } from '../../../client/src/mesh/virtual-identity.js';
 
 /*
- * One tab of the mesh's tests: /?id=NODE. The pages of one browser context signal each other over a
- * BroadcastChannel; what the mesh reports is kept in a log for the test to read.
+ * Test page for the mesh, opened as `/?id=NODE`. Pages in one browser context signal over a BroadcastChannel,
+ * and mesh events are logged for the test to read.
  */
 type Signal = {
   readonly from: string;
@@ -27,7 +27,10 @@ export type Entry =
       readonly peer: string;
       readonly lane: Lane;
       readonly bytes: number;
-      /** The first byte names the frame; whether all others follow from it. */
+      /**
+       * The frame's first byte, which identifies it. `whole` is true if the remaining bytes match the pattern
+       * derived from it.
+       */
       readonly name: number;
       readonly whole: boolean;
     };
@@ -45,7 +48,7 @@ const signal: SignalPort = {
   },
 };
 
-/** The mesh's own channels of this page, to break the rules behind its back. */
+/** The mesh's data channels in this page, so that tests can bypass the mesh and send invalid data. */
 const channels: RTCDataChannel[] = [];
 const createDataChannel = RTCPeerConnection.prototype.createDataChannel;
 RTCPeerConnection.prototype.createDataChannel = function (...args) {
@@ -74,7 +77,7 @@ const log: Entry[] = [];
 const echoes = new Set<number>();
 const identity = {
   ...virtualIdentity(self, queueMicrotask),
-  // After a reload it is another page, and must be told from the one before.
+  // Use real randomness, so that a reloaded page can be distinguished from its predecessor.
   randomBytes: (length: number) => crypto.getRandomValues(new Uint8Array(length)),
 };
 const mesh = createMesh({ signal, identity, ...browserPorts(() => []) });
@@ -102,9 +105,9 @@ const harness = {
   send: (peer: string, lane: Lane, name: number, bytes: number) =>
     mesh.send(peer, lane, content(name, bytes)),
   goodbye: () => mesh.goodbye('leave'),
-  /** Frames of this name are sent back where they came from. */
+  /** Makes this tab echo frames whose first byte is `name`. */
   echo: (name: number) => echoes.add(name),
-  /** Sends bytes on the channels of this page as they are. */
+  /** Sends raw data on all open channels of this page. */
   sendRaw: (bytes: readonly number[] | string) => {
     for (const channel of channels) {
       if (channel.readyState !== 'open') continue;
@@ -112,7 +115,7 @@ const harness = {
       else channel.send(Uint8Array.from(bytes));
     }
   },
-  /** Sends so many echoes of one byte, `inFlight` at a time, and says how long they took. */
+  /** Measures the total milliseconds of `count` one-byte round trips, with `inFlight` at a time. */
   roundTrips: (peer: string, name: number, count: number, inFlight: number): Promise<number> =>
     new Promise((resolve) => {
       const beganMs = performance.now();

@@ -9,8 +9,9 @@ import {
 } from './protocol.js';
 
 /*
- * The bare replication loop: a frame to every peer, a number of answers awaited, no protocol, and a disk only for frames of
- * the kind `store`. Frames take the lab's way: those of one turn go to the page in one message, and come from it one by one.
+ * The bare replication loop: sends a frame to every peer and waits for a number of responses. It has no
+ * protocol, and only `store` frames are written to disk. As in the node worker, outgoing frames of one turn
+ * are posted to the page together, and incoming ones arrive individually.
  */
 const scope = globalThis as unknown as {
   onmessage: ((event: MessageEvent<ToWorker>) => void) | null;
@@ -70,7 +71,7 @@ class Rounds {
     this.#open.set(serial, { beganMs: performance.now(), answers: 0 });
     for (const peer of peers) send(peer, frameOf(kind, serial, frameBytes));
     if (kind !== kinds.store) return;
-    // Frames leave in a microtask that was asked for before this one, so the others write at the same time.
+    // The microtask that sends the frames was queued first, so the peers write concurrently with this node.
     queueMicrotask(() => {
       store(frameOf(kind, serial, frameBytes));
       this.answered(serial);
@@ -78,7 +79,7 @@ class Rounds {
   }
 }
 
-/** Of the library for workers, which has no place beside the page's. */
+/** Declared here because TypeScript's worker library cannot be combined with its DOM library. */
 type SyncFile = {
   createSyncAccessHandle(): Promise<{
     write(bytes: Uint8Array, options: { readonly at: number }): number;
@@ -87,7 +88,7 @@ type SyncFile = {
   }>;
 };
 
-/** A file of its own, since only one worker can have it open. */
+/** Opens a new file, because only one worker can hold a synchronous access handle to a file. */
 async function openDisk() {
   const folder = await navigator.storage.getDirectory();
   const file = await folder.getFileHandle(crypto.randomUUID(), { create: true });
@@ -98,7 +99,7 @@ let disk: Awaited<ReturnType<typeof openDisk>> | null = null;
 
 /** Appends a record and flushes it. */
 function store(record: Uint8Array): void {
-  if (disk === null) throw new Error('no disk is open yet: ask for flushes first');
+  if (disk === null) throw new Error('No disk is open. Call flushes first.');
   disk.write(record, { at: disk.getSize() });
   disk.flush();
 }

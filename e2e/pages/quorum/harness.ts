@@ -3,8 +3,8 @@ import { virtualIdentity } from '../../../client/src/mesh/virtual-identity.js';
 import type { FromWorker, Job, JobResult, ToWorker } from './protocol.js';
 
 /*
- * One tab of the raw measurements: /?id=NODE. The mesh is the product's, the worker answers frames and does nothing else.
- * The pages of one browser context signal each other over a BroadcastChannel.
+ * Benchmark page for the baseline, opened as `/?id=NODE`. It uses Quorate's mesh and a worker that only
+ * responds to frames. Pages in one browser context signal over a BroadcastChannel.
  */
 type Signal = {
   readonly from: string;
@@ -41,7 +41,7 @@ worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
   else finished?.reject(new Error(data.why));
 };
 
-/** Frames of the control lane are echoed right here, on the main thread; those of the lab's lane by the worker. */
+/** Control lane frames are echoed on the main thread. Protocol lane frames are echoed by the worker. */
 const question = 1;
 const answer = 2;
 let answered: (() => void) | null = null;
@@ -71,7 +71,7 @@ const harness = {
     for (const peer of peers) mesh.want(peer, 'bench');
   },
   linksUp: (): number => [...mesh.links().values()].filter(({ state }) => state === 'direct').length,
-  /** Main thread to main thread, one at a time. Answers with the ms of each. */
+  /** Measures sequential round trips between main threads, and returns each duration in milliseconds. */
   roundTrips: async (peer: string, count: number, bytes: number): Promise<readonly number[]> => {
     const tookMs: number[] = [];
     for (let i = 0; i < count; i += 1) {
@@ -86,9 +86,9 @@ const harness = {
     }
     return tookMs;
   },
-  /** Worker to workers. */
+  /** Runs a job of round trips from this tab's worker to its peers' workers. */
   rounds: (job: Job): Promise<JobResult> => order({ type: 'job', job }),
-  /** The worker's own disk, which this opens: so many records of so many bytes, each appended and flushed. */
+  /** Opens the worker's file, then appends and flushes `count` records of `bytes` each. */
   flushes: (count: number, bytes: number): Promise<JobResult> => order({ type: 'flushes', count, bytes }),
 };
 

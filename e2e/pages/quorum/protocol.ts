@@ -1,27 +1,32 @@
 /**
- * A frame's first byte: sent back whole, answered with its head alone, an answer, or answered with its head once it is on disk.
- * Its serial follows.
+ * Values of a frame's first byte, which is followed by its serial number.
+ * - `echo`: the peer returns the whole frame
+ * - `acknowledge`: the peer returns only the header
+ * - `answer`: a response
+ * - `store`: the peer writes the frame to disk, then returns the header
  */
 export const kinds = { echo: 1, acknowledge: 2, answer: 3, store: 4 } as const;
 export const headBytes = 5;
 
 export type OutFrame = { readonly to: string; readonly frame: Uint8Array };
 
-/** `rounds` one after the other (`inFlight` 1) or several at a time; each frame has `frameBytes`. */
+/**
+ * A measurement of `rounds` round trips with frames of `frameBytes`, of which `inFlight` run concurrently.
+ */
 export type Job = {
   readonly peers: readonly string[];
   readonly kind: Exclude<(typeof kinds)[keyof typeof kinds], typeof kinds.answer>;
   readonly rounds: number;
   readonly inFlight: number;
   readonly frameBytes: number;
-  /** Answers to await before a round is over. With `store` the sender writes, too, and is one of them. */
+  /** Number of responses that complete a round. With `store`, the sender's own write counts as one. */
   readonly answers: number;
 };
 
-/** `tookMs` of each round in the order of their ends, and of all together. */
+/** The duration of each round in order of completion, and the total duration, in milliseconds. */
 export type JobResult = { readonly tookMs: readonly number[]; readonly allMs: number };
 
-/** What the page tells the worker; in `frame` as the lab's page does. */
+/** A message from the page to the worker. `frame` is forwarded in the same way as to the node worker. */
 export type ToWorker =
   | { readonly type: 'frame'; readonly from: string; readonly frame: Uint8Array }
   | { readonly type: 'job'; readonly job: Job }

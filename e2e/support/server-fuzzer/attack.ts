@@ -1,7 +1,7 @@
 import { nextInt, pick, type RandomState } from '@quorate/shared/core';
 import type { Route } from './transports.js';
 
-/** What one attack works with. All of its choices come from `random`. */
+/** The resources available to one attack. All of its choices come from `random`. */
 export type AttackContext = {
   readonly random: RandomState;
   readonly route: Route;

@@ -99,7 +99,7 @@ function validRequests({ nodeId }: Client, { code, peer }: Room) {
   };
 }
 
-/** Returns JSON text that is hard on whatever walks, copies or spreads it. */
+/** Returns JSON text that stresses any code that traverses, copies or spreads it. */
 function extremeJson(random: RandomState): string {
   const size = pick(random, [17, 200, 5000, 10_000]);
   return oneOf(random, [

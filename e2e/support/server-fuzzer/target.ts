@@ -11,12 +11,15 @@ import { root } from '../root.js';
 import { portOf } from '../server.js';
 import { volatileFiles } from './http-attacks.js';
 
-/** A leak on the heap ends the server long before it would with Node's default limit. */
+/** A small heap limit, so that a memory leak crashes the server much sooner than with Node's default. */
 const heapMegabytes = 256;
 
 /** The real server process under attack, with its own copy of the built client. */
 export class Target {
-  /** Everything on stderr that is not a warning: logged errors, Node's own warnings, and the stack of a crash. */
+  /**
+   * All stderr output except the server's logged warnings: logged errors, Node's own warnings and crash
+   * stacks.
+   */
   readonly errors: string[] = [];
   port = 0;
 

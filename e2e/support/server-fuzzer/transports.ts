@@ -164,7 +164,7 @@ export class PollingSession implements Session {
     readonly sid: string,
   ) {}
 
-  /** Resolves to undefined if the server refuses. */
+  /** Opens a long-polling session. Resolves to undefined if the server refuses. */
   static async open(route: Route): Promise<PollingSession | undefined> {
     const sid = /"sid":"([^"]+)"/.exec((await fetchText(route, enginePath('polling'))) ?? '')?.[1];
     return sid === undefined ? undefined : new PollingSession(route, sid);

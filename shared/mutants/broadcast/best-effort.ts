@@ -5,7 +5,7 @@ const server = 'broadcast/best-effort/best-effort';
 const mutants: readonly Mutant[] = [
   {
     name: 'forget-what-was-delivered',
-    breaks: 'What comes again is acknowledged again, and not delivered again (algorithm 2.2).',
+    breaks: 'A duplicate is acknowledged again but not delivered again (algorithm 2.2).',
     edits: [
       {
         file: server,
@@ -19,7 +19,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'send-only-once',
-    breaks: 'What was not acknowledged in time is sent again (algorithm 2.1).',
+    breaks: 'A message that is not acknowledged in time is retransmitted (algorithm 2.1).',
     edits: [
       {
         file: server,
@@ -33,7 +33,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'keep-the-incarnation',
-    breaks: 'A restarted origin has a higher incarnation, or its names come twice.',
+    breaks: 'A restarted origin uses a higher incarnation number, so that broadcast ids are not reused.',
     edits: [
       {
         file: server,
@@ -47,7 +47,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'use-the-incarnation-before-durable',
-    breaks: 'An incarnation is on disk before a broadcast has its name.',
+    breaks: 'An incarnation number is on disk before a broadcast id uses it.',
     edits: [
       {
         file: server,
@@ -61,7 +61,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'take-earlier-ones-for-received',
-    breaks: 'Only what is below the base that its sender tells comes no more.',
+    breaks: 'A receiver skips only the sequence numbers below the sender’s base.',
     edits: [
       {
         file: server,
@@ -75,7 +75,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'owe-nothing-to-who-is-away',
-    breaks: 'A link that ends and comes back loses nothing (module 2.3, reliable delivery).',
+    breaks: 'No message is lost when a link closes and reopens (module 2.3, reliable delivery).',
     edits: [
       {
         file: server,
@@ -89,7 +89,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'name-the-wrong-incarnation',
-    breaks: 'A delivery has the name that its origin gave it.',
+    breaks: 'A delivery carries the id that its origin assigned.',
     edits: [
       {
         file: server,
@@ -104,5 +104,5 @@ const mutants: readonly Mutant[] = [
   },
 ];
 
-/** Best-effort broadcast's rules, and those of the links below it, each broken once. */
+/** The mutants of best-effort broadcast and its underlying links, each of which breaks one rule. */
 export const bestEffort: MutantList = { protocol: 'best-effort', mutants };

@@ -23,7 +23,7 @@ const messages: readonly Mutant[] = [
   },
   {
     name: 'keep-own-broadcasts-from-oneself',
-    breaks: 'Who broadcasts a message delivers it, too (Plumtree, Algorithm 1).',
+    breaks: 'A node delivers its own broadcasts (Plumtree, Algorithm 1).',
     edits: [
       {
         file: receive,
@@ -37,7 +37,7 @@ const messages: readonly Mutant[] = [
   },
   {
     name: 'use-the-incarnation-before-durable',
-    breaks: 'An incarnation is on disk before a broadcast has its name.',
+    breaks: 'An incarnation number is on disk before a broadcast id uses it.',
     edits: [
       {
         file: origin,
@@ -51,7 +51,7 @@ const messages: readonly Mutant[] = [
   },
   {
     name: 'keep-the-incarnation',
-    breaks: 'A restarted origin has a higher incarnation, or its names come twice.',
+    breaks: 'A restarted origin uses a higher incarnation number, so that broadcast ids are not reused.',
     edits: [
       {
         file: origin,
@@ -65,7 +65,7 @@ const messages: readonly Mutant[] = [
   },
   {
     name: 'deliver-as-it-comes',
-    breaks: 'With fifo a message waits for those that its sender broadcast before.',
+    breaks: 'With the fifo option, a message waits for its origin’s earlier messages.',
     edits: [{ file: receive, find: 'if (!options.fifo) deliver', replace: 'if (true) deliver' }],
     nodes: 3,
     seedsMax: 20,
@@ -73,7 +73,7 @@ const messages: readonly Mutant[] = [
   },
   {
     name: 'keep-everything',
-    breaks: 'The store of messages is bounded: the oldest go.',
+    breaks: 'The message store is bounded and evicts the oldest messages.',
     edits: [
       {
         file: `${folder}/receipt/store`,
@@ -87,7 +87,7 @@ const messages: readonly Mutant[] = [
   },
   {
     name: 'repair-nothing',
-    breaks: 'What a digest shows the other to have missed is sent (anti-entropy).',
+    breaks: 'A node sends the messages that a peer’s digest shows to be missing (anti-entropy).',
     edits: [
       {
         file: `${folder}/plumtree/anti-entropy`,
@@ -102,7 +102,7 @@ const messages: readonly Mutant[] = [
   {
     name: 'repair-with-forgotten-lives',
     breaks:
-      'What is kept of forgotten lives fills no repair. (Two lives are told apart, and two messages fit into a repair.)',
+      'Messages of forgotten incarnations are not sent in repairs. (The mutant also lowers the incarnation and repair limits to two.)',
     edits: [
       { file: `${folder}/limits`, find: 'incarnationsMax = 64', replace: 'incarnationsMax = 2' },
       { file: `${folder}/limits`, find: 'repairMessagesMax = 64', replace: 'repairMessagesMax = 2' },
@@ -114,7 +114,7 @@ const messages: readonly Mutant[] = [
   },
   {
     name: 'give-up-what-is-on-its-way',
-    breaks: 'A gap is given up only when its messages can’t come any more.',
+    breaks: 'A gap is abandoned only when its messages can no longer arrive.',
     edits: [{ file: `${folder}/limits`, find: 'rangesMax = 4_096;', replace: 'rangesMax = 2;' }],
     nodes: 5,
     seedsMax: 20,
@@ -126,7 +126,7 @@ const tree: readonly Mutant[] = [
   {
     name: 'prune-nothing',
     breaks:
-      'A link by which a message comes a second time leaves the tree, at both ends (Plumtree, Algorithm 1).',
+      'A link that carries a duplicate leaves the tree at both ends (Plumtree, Algorithm 1).',
     edits: [
       {
         file: `${folder}/plumtree/push`,
@@ -141,7 +141,7 @@ const tree: readonly Mutant[] = [
   {
     name: 'prune-at-one-end',
     breaks:
-      'Who is told that a link is superfluous takes it out of the tree, too (Plumtree, Algorithm 1, PRUNE).',
+      'A node that receives PRUNE makes the link lazy (Plumtree, Algorithm 1).',
     edits: [
       {
         file: `${folder}/plumtree/push`,
@@ -156,7 +156,7 @@ const tree: readonly Mutant[] = [
   {
     name: 'graft-without-a-link',
     breaks:
-      'Who is asked for a message that was missed sends the next ones by itself (Plumtree, Algorithm 2, GRAFT).',
+      'A node that receives GRAFT makes the link eager (Plumtree, Algorithm 2).',
     edits: [
       {
         file: `${folder}/plumtree/push`,
@@ -173,7 +173,7 @@ const tree: readonly Mutant[] = [
 const overlay: readonly Mutant[] = [
   {
     name: 'grow-the-active-view',
-    breaks: 'A full active view drops a neighbour before it takes another (HyParView, Algorithm 1).',
+    breaks: 'A full active view evicts a neighbour before adding another (HyParView, Algorithm 1).',
     edits: [
       {
         file: views,
@@ -187,7 +187,7 @@ const overlay: readonly Mutant[] = [
   },
   {
     name: 'keep-a-neighbour-in-the-passive-view',
-    breaks: 'Active and passive view are disjoint (HyParView).',
+    breaks: 'The active and passive views are disjoint (HyParView).',
     edits: [{ file: views, find: 'remove(membership.passive, node); // A peer', replace: '// A peer' }],
     nodes: 3,
     seedsMax: 20,
@@ -195,7 +195,7 @@ const overlay: readonly Mutant[] = [
   },
   {
     name: 'keep-lazy-links-of-who-has-gone',
-    breaks: 'Who has gone is neither an eager nor a lazy peer (Plumtree, Algorithm 3).',
+    breaks: 'A departed neighbour is neither an eager nor a lazy peer (Plumtree, Algorithm 3).',
     edits: [
       {
         file: `${folder}/plumtree/links`,
@@ -210,7 +210,7 @@ const overlay: readonly Mutant[] = [
   {
     name: 'never-compare-views',
     breaks:
-      'Neighbours tell each other that they are, and who is none any more is told so (symmetric active views).',
+      'Keepalives and DISCONNECT keep the active views symmetric.',
     edits: [
       {
         file: neighbours,
@@ -230,7 +230,7 @@ const overlay: readonly Mutant[] = [
   {
     name: 'look-for-nobody-who-was-lost',
     breaks:
-      'Peers that failed are looked for: where a cut has healed, nothing else makes one overlay of two.',
+      'Lost peers are probed, because nothing else merges two overlays after a partition heals.',
     edits: [
       { file: `${folder}/hyparview/repair`, find: 'if (membership.probeIn > 0) return;', replace: 'return;' },
     ],
@@ -240,7 +240,7 @@ const overlay: readonly Mutant[] = [
   },
   {
     name: 'ask-the-same-contacts-again',
-    breaks: 'Who has lost everybody asks each contact once until the next repair.',
+    breaks: 'A node without neighbours tries each contact only once per repair interval.',
     edits: [
       {
         file: `${folder}/hyparview/repair`,
@@ -254,7 +254,7 @@ const overlay: readonly Mutant[] = [
   },
   {
     name: 'accept-nobody-by-low-priority',
-    breaks: 'A view with room takes in who asks, whatever the priority (HyParView).',
+    breaks: 'An active view with free space accepts a request of any priority (HyParView).',
     edits: [
       {
         file: neighbours,
@@ -269,7 +269,7 @@ const overlay: readonly Mutant[] = [
   {
     name: 'allow-two-neighbours',
     breaks:
-      'Active views have room for three: of two neighbours each an overlay is made of rings, which nothing joins.',
+      'Active views hold at least three neighbours. With two, the overlay can split into separate rings.',
     edits: [
       {
         file: `${folder}/options`,
@@ -283,5 +283,5 @@ const overlay: readonly Mutant[] = [
   },
 ];
 
-/** Gossip's rules, each broken once. */
+/** The mutants of gossip broadcast, each of which breaks one rule. */
 export const gossip: MutantList = { protocol: 'gossip', mutants: [...messages, ...tree, ...overlay] };

@@ -4,11 +4,11 @@ const folder = 'broadcast/reliable';
 const delivery = `${folder}/delivery`;
 const links = `${folder}/links`;
 
-/** What is said, and what is on disk by then. */
+/** Mutants that send or deliver before the disk write has completed, or lose state in a restart. */
 const durability: readonly Mutant[] = [
   {
     name: 'send-before-durable',
-    breaks: 'A broadcast is on disk before anybody hears of it.',
+    breaks: 'A broadcast is on disk before it is sent.',
     edits: [
       {
         file: links,
@@ -22,7 +22,7 @@ const durability: readonly Mutant[] = [
   },
   {
     name: 'acknowledge-before-durable',
-    breaks: 'Only what is on disk is acknowledged: others stop to send it, and count on it.',
+    breaks: 'A message is acknowledged only once it is on disk, because peers then stop sending it and count this copy.',
     edits: [
       {
         file: `${folder}/store`,
@@ -36,7 +36,7 @@ const durability: readonly Mutant[] = [
   },
   {
     name: 'indicate-before-durable',
-    breaks: 'A uniform delivery is written down before it is indicated (algorithm 3.8, logged delivery).',
+    breaks: 'A uniform delivery is on disk before it is indicated (algorithm 3.8, logged delivery).',
     edits: [
       {
         file: delivery,
@@ -51,7 +51,7 @@ const durability: readonly Mutant[] = [
   },
   {
     name: 'forget-deliveries-on-restart',
-    breaks: 'What was delivered before a crash is not delivered again after it (no duplication).',
+    breaks: 'A message delivered before a crash is not delivered again after it (no duplication).',
     edits: [
       {
         file: `${folder}/reliable`,
@@ -67,7 +67,7 @@ const durability: readonly Mutant[] = [
   },
   {
     name: 'keep-the-incarnation',
-    breaks: 'A restarted origin has a higher incarnation.',
+    breaks: 'A restarted origin uses a higher incarnation number.',
     edits: [
       {
         file: `${folder}/reliable`,
@@ -81,7 +81,7 @@ const durability: readonly Mutant[] = [
   },
   {
     name: 'count-anew-on-restart',
-    breaks: 'A restarted origin goes on with the number after its last broadcast on disk.',
+    breaks: 'A restarted origin continues numbering after its last broadcast on disk.',
     edits: [
       {
         file: `${folder}/recovery`,
@@ -95,11 +95,11 @@ const durability: readonly Mutant[] = [
   },
 ];
 
-/** Who is responsible for what, and until when. */
+/** Mutants of retransmission, relaying and anti-entropy. */
 const relaying: readonly Mutant[] = [
   {
     name: 'relay-nothing',
-    breaks: 'Whoever has a message of one that may have crashed relays it (algorithm 3.2).',
+    breaks: 'Every node relays the messages of a suspected origin (algorithm 3.2).',
     edits: [
       {
         file: links,
@@ -113,7 +113,7 @@ const relaying: readonly Mutant[] = [
   },
   {
     name: 'send-only-once',
-    breaks: 'What was not acknowledged in time is sent again (algorithm 2.1).',
+    breaks: 'A message that is not acknowledged in time is retransmitted (algorithm 2.1).',
     edits: [{ file: links, find: 'now - sent.sentAtMs < waitMs', replace: 'now >= 0' }],
     nodes: 3,
     seedsMax: 20,
@@ -121,7 +121,7 @@ const relaying: readonly Mutant[] = [
   },
   {
     name: 'leave-digests-unanswered',
-    breaks: 'Whoever asks what a node has is told.',
+    breaks: 'A digest that asks for a reply is answered.',
     edits: [
       {
         file: `${folder}/anti-entropy`,
@@ -135,7 +135,7 @@ const relaying: readonly Mutant[] = [
   },
   {
     name: 'hide-what-was-dropped',
-    breaks: 'Whoever waits for what this node has dropped is told that it will not come.',
+    breaks: 'A peer that lacks dropped messages is notified that they will not arrive.',
     edits: [
       {
         file: `${folder}/anti-entropy`,
@@ -149,11 +149,11 @@ const relaying: readonly Mutant[] = [
   },
 ];
 
-/** What is delivered, when, and how often. */
+/** Mutants of the conditions for delivery. */
 const deliveries: readonly Mutant[] = [
   {
     name: 'take-what-is-there-again',
-    breaks: 'A message that comes again is acknowledged again, and not delivered again (no duplication).',
+    breaks: 'A duplicate is acknowledged again but not delivered again (no duplication).',
     edits: [
       {
         file: delivery,
@@ -191,7 +191,7 @@ const deliveries: readonly Mutant[] = [
   },
   {
     name: 'take-out-of-order',
-    breaks: 'In FIFO order a message waits for those before it (algorithm 3.12).',
+    breaks: 'With FIFO order, a message waits for the earlier ones (algorithm 3.12).',
     edits: [
       { file: delivery, find: 'if (!state.options.fifo) {', replace: 'if (state.voters.length > 0) {' },
     ],
@@ -201,7 +201,7 @@ const deliveries: readonly Mutant[] = [
   },
   {
     name: 'drop-what-is-not-delivered',
-    breaks: 'The store drops only what has been delivered.',
+    breaks: 'The store drops only delivered messages.',
     edits: [
       {
         file: `${folder}/store`,
@@ -215,7 +215,7 @@ const deliveries: readonly Mutant[] = [
   },
 ];
 
-/** Reliable broadcast's rules, each broken once. */
+/** The mutants of reliable broadcast, each of which breaks one rule. */
 export const reliable: MutantList = {
   protocol: 'reliable',
   mutants: [...durability, ...relaying, ...deliveries],

@@ -4,11 +4,11 @@ const normal = 'consensus/pbft/normal';
 const slots = 'consensus/pbft/slots';
 const execution = 'consensus/pbft/execution';
 
-/** Section 4.2: what prepares, what commits, what is executed. */
+/** Mutants of PBFT's normal-case operation: preparing, committing and executing (section 4.2). */
 export const agreement: readonly Mutant[] = [
   {
     name: 'prepare-one-short',
-    breaks: 'A batch prepares by the word of a quorum, its primary included (4.2).',
+    breaks: 'A batch prepares only with votes from a quorum, including the primary (4.2).',
     edits: [
       {
         file: normal,
@@ -23,7 +23,7 @@ export const agreement: readonly Mutant[] = [
   },
   {
     name: 'commit-one-short',
-    breaks: 'A batch is executed once a quorum has committed to it (4.2, committed-local).',
+    breaks: 'A batch is executed only after a quorum has sent COMMIT (4.2, committed-local).',
     edits: [
       {
         file: slots,
@@ -37,7 +37,7 @@ export const agreement: readonly Mutant[] = [
   },
   {
     name: 'execute-when-prepared',
-    breaks: 'What has prepared at one replica is not executed before it has at a quorum (4.2).',
+    breaks: 'A batch is not executed merely because it has prepared locally (4.2).',
     edits: [
       {
         file: execution,
@@ -51,7 +51,7 @@ export const agreement: readonly Mutant[] = [
   },
   {
     name: 'count-commits-of-another-view',
-    breaks: 'Commits count in the view that they are of (4.2).',
+    breaks: 'A COMMIT counts only for its own view (4.2).',
     edits: [
       {
         file: slots,
@@ -65,7 +65,7 @@ export const agreement: readonly Mutant[] = [
   },
   {
     name: 'count-prepares-of-another-view',
-    breaks: 'Prepares count in the view that they are of (4.2).',
+    breaks: 'A PREPARE counts only for its own view (4.2).',
     edits: [
       {
         file: slots,
@@ -79,7 +79,7 @@ export const agreement: readonly Mutant[] = [
   },
   {
     name: 'count-own-prepare-at-once',
-    breaks: 'The own word counts once the disk has it.',
+    breaks: 'A replica counts its own PREPARE only once it is durable.',
     edits: [
       {
         file: normal,
@@ -99,7 +99,7 @@ export const agreement: readonly Mutant[] = [
   },
   {
     name: 'count-own-commit-at-once',
-    breaks: 'The own commit counts once the disk has the certificate.',
+    breaks: 'A replica counts its own COMMIT only once the certificate is durable.',
     edits: [
       {
         file: normal,
@@ -142,7 +142,7 @@ export const agreement: readonly Mutant[] = [
   },
   {
     name: 'ask-for-nothing-again',
-    breaks: 'What was lost is asked for again (journal version, 5.2).',
+    breaks: 'Lost messages are requested again (journal version, 5.2).',
     edits: [
       {
         file: 'consensus/pbft/status',
@@ -156,7 +156,7 @@ export const agreement: readonly Mutant[] = [
   },
   {
     name: 'execute-tentatively-before-durable',
-    breaks: 'What is executed tentatively has a durable certificate (5.1.2).',
+    breaks: 'A batch is executed tentatively only with a durable certificate (5.1.2).',
     edits: [
       {
         file: execution,
@@ -170,7 +170,7 @@ export const agreement: readonly Mutant[] = [
   },
   {
     name: 'keep-what-a-view-change-undoes',
-    breaks: 'A view change undoes what was executed and had not committed (5.1.2).',
+    breaks: 'A view change rolls back tentative execution (5.1.2).',
     edits: [
       {
         file: execution,

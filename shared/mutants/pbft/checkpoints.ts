@@ -2,11 +2,11 @@ import type { Mutant } from '../mutant.js';
 
 const checkpointsFile = 'consensus/pbft/checkpoints';
 
-/** Section 4.3, and the transfer of state. */
+/** Mutants of PBFT's checkpoints (section 4.3) and state transfer. */
 export const checkpoints: readonly Mutant[] = [
   {
     name: 'stable-one-short',
-    breaks: 'A checkpoint is stable by the statements of a quorum (4.3).',
+    breaks: 'A checkpoint is stable only with statements from a quorum (4.3).',
     edits: [
       {
         file: checkpointsFile,
@@ -20,7 +20,7 @@ export const checkpoints: readonly Mutant[] = [
   },
   {
     name: 'forget-above-the-checkpoint',
-    breaks: 'A stable checkpoint makes a replica forget what lies below it, and nothing else (4.3).',
+    breaks: 'A stable checkpoint discards only the slots at or below it (4.3).',
     edits: [
       {
         file: checkpointsFile,
@@ -34,7 +34,7 @@ export const checkpoints: readonly Mutant[] = [
   },
   {
     name: 'keep-below-the-checkpoint',
-    breaks: 'What lies below the low watermark is forgotten (4.3).',
+    breaks: 'The slots at or below the low watermark are discarded (4.3).',
     edits: [
       {
         file: checkpointsFile,
@@ -49,7 +49,7 @@ export const checkpoints: readonly Mutant[] = [
   {
     name: 'checkpoint-of-a-later-state',
     breaks:
-      'A checkpoint is of the state right after its sequence number: nothing follows before the snapshot is taken (4.3).',
+      'A checkpoint captures the state exactly at its sequence number, so execution pauses until the snapshot is taken (4.3).',
     edits: [
       {
         file: 'consensus/pbft/execution',
@@ -73,7 +73,7 @@ export const checkpoints: readonly Mutant[] = [
   },
   {
     name: 'tell-nobody-of-a-checkpoint',
-    breaks: 'Who is behind what is stable is told so, with the proof (4.3; journal version, 5.2).',
+    breaks: 'A lagging replica is sent the stable checkpoint with its proof (4.3; journal version, 5.2).',
     edits: [
       {
         file: 'consensus/pbft/status',

@@ -2,11 +2,11 @@ import type { Mutant } from '../mutant.js';
 
 const client = 'consensus/pbft/client';
 
-/** Section 4.1, sessions, and reads of the stores (5.1.3). */
+/** Mutants of PBFT's client (section 4.1), sessions and read-only requests (section 5.1.3). */
 export const clients: readonly Mutant[] = [
   {
     name: 'retry-under-a-new-number',
-    breaks: 'A client asks again under the number that it had (4.1).',
+    breaks: 'A client retransmits a command under its original number (4.1).',
     edits: [
       {
         file: client,
@@ -20,7 +20,7 @@ export const clients: readonly Mutant[] = [
   },
   {
     name: 'duplicate-applied-again',
-    breaks: 'A command that is ordered again is answered like the first time, and not carried out again.',
+    breaks: 'A command that is ordered again returns its original result and is not executed again.',
     edits: [
       {
         file: 'store/sessions',
@@ -34,7 +34,7 @@ export const clients: readonly Mutant[] = [
   },
   {
     name: 'read-of-one-store-alone',
-    breaks: 'A read of the stores takes a quorum of equal answers (5.1.3).',
+    breaks: 'A read-only request needs a quorum of matching replies (5.1.3).',
     edits: [
       {
         file: 'consensus/pbft/votes',
@@ -48,7 +48,7 @@ export const clients: readonly Mutant[] = [
   },
   {
     name: 'read-a-store-that-went-back',
-    breaks: 'A restarted replica lets nobody read its store before it is where it was.',
+    breaks: 'A restarted replica serves no reads until its store has caught up.',
     edits: [
       {
         file: 'consensus/pbft/reads',

@@ -3,12 +3,12 @@ import type { Mutant } from '../mutant.js';
 const normal = 'consensus/pbft/normal';
 const recovery = 'consensus/pbft/recovery';
 
-/** What is on disk before it is said, and what a restarted replica still knows. */
+/** Mutants of PBFT that send a message before it is durable, or lose state in a restart. */
 export const durability: readonly Mutant[] = [
   {
     name: 'pre-prepare-before-durable',
     breaks:
-      'A primary proposes once its disk has what it proposes, or it could contradict itself after a restart.',
+      'A primary persists a PRE-PREPARE before sending it, so that it cannot contradict itself after a restart.',
     edits: [
       {
         file: normal,
@@ -22,7 +22,7 @@ export const durability: readonly Mutant[] = [
   },
   {
     name: 'prepare-before-durable',
-    breaks: 'A backup prepares once its disk has what it agrees with.',
+    breaks: 'A backup persists the accepted pre-prepare before sending PREPARE.',
     edits: [
       {
         file: normal,
@@ -36,7 +36,7 @@ export const durability: readonly Mutant[] = [
   },
   {
     name: 'commit-before-durable',
-    breaks: 'A replica commits once its disk has the certificate, which view changes must find.',
+    breaks: 'A replica persists the prepared certificate before sending COMMIT, because view changes must find it.',
     edits: [
       {
         file: normal,
@@ -50,7 +50,7 @@ export const durability: readonly Mutant[] = [
   },
   {
     name: 'view-change-before-durable',
-    breaks: 'A replica asks for a view once its disk says that it has left the one before.',
+    breaks: 'A replica persists that it has left the view before sending VIEW-CHANGE.',
     edits: [
       {
         file: 'consensus/pbft/view-change',
@@ -64,7 +64,7 @@ export const durability: readonly Mutant[] = [
   },
   {
     name: 'new-view-before-durable',
-    breaks: 'A primary begins a view once its disk has it, or a restart could make another one of it.',
+    breaks: 'A primary persists a NEW-VIEW before sending it, so that a restart cannot produce a different one.',
     edits: [
       {
         file: 'consensus/pbft/new-view',
@@ -78,7 +78,7 @@ export const durability: readonly Mutant[] = [
   },
   {
     name: 'repeat-view-change-before-durable',
-    breaks: 'What is said again waits for the disk as it did the first time.',
+    breaks: 'A retransmitted message waits for the same disk write as the original.',
     edits: [
       {
         file: 'consensus/pbft/status',
@@ -92,7 +92,7 @@ export const durability: readonly Mutant[] = [
   },
   {
     name: 'forget-accepted-on-restart',
-    breaks: 'A restarted replica still has what it accepted in its view.',
+    breaks: 'A restarted replica remembers the pre-prepares that it accepted in its view.',
     edits: [
       {
         file: recovery,
@@ -134,7 +134,7 @@ export const durability: readonly Mutant[] = [
   },
   {
     name: 'propose-again-after-restart',
-    breaks: 'A restarted primary goes on behind what it has proposed in its view.',
+    breaks: 'A restarted primary continues after the last sequence number that it proposed in its view.',
     edits: [
       {
         file: recovery,

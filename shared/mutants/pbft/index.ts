@@ -6,7 +6,9 @@ import { durability } from './durability.js';
 import { lies } from './lies.js';
 import { views } from './views.js';
 
-/** PBFT's rules, each broken once, and the host's that liars meet. */
+/**
+ * The mutants of PBFT and of the runtime's defences against Byzantine nodes, each of which breaks one rule.
+ */
 export const pbft: MutantList = {
   protocol: 'pbft',
   mutants: [...agreement, ...durability, ...views, ...checkpoints, ...clients, ...lies],

@@ -4,11 +4,11 @@ const signing = 'host/messages/signing';
 const slots = 'consensus/pbft/slots';
 const certificates = 'consensus/pbft/certificates';
 
-/** What only a liar can abuse: signatures, digests, and whom to believe. */
+/** Mutants that only a Byzantine node can exploit: missing checks of signatures, digests and senders. */
 export const lies: readonly Mutant[] = [
   {
     name: 'host-checks-no-signature',
-    breaks: 'The host delivers no statement whose signature does not hold.',
+    breaks: 'The runtime delivers no statement with an invalid signature.',
     edits: [
       {
         file: signing,
@@ -28,7 +28,7 @@ export const lies: readonly Mutant[] = [
   },
   {
     name: 'believe-a-new-view',
-    breaks: 'A backup enters a view that holds what V demands, and no other (4.4).',
+    breaks: 'A backup enters a view only if its NEW-VIEW matches the view changes (4.4).',
     edits: [
       {
         file: 'consensus/pbft/new-view',
@@ -42,7 +42,7 @@ export const lies: readonly Mutant[] = [
   },
   {
     name: 'count-a-backup-twice-in-certificates',
-    breaks: 'A certificate holds the prepares of as many backups as a quorum takes (4.4, P).',
+    breaks: 'A certificate has prepares from enough distinct backups to form a quorum (4.4, P).',
     edits: [
       {
         file: certificates,
@@ -57,7 +57,7 @@ export const lies: readonly Mutant[] = [
   },
   {
     name: 'take-any-prepares-in-certificates',
-    breaks: 'A certificate’s prepares are of the batch that it is for (4.4, P).',
+    breaks: 'A certificate’s prepares match its pre-prepare (4.4, P).',
     edits: [
       {
         file: certificates,
@@ -72,7 +72,7 @@ export const lies: readonly Mutant[] = [
   },
   {
     name: 'take-the-earliest-certificate',
-    breaks: 'A new view proposes what prepared in the latest view (4.4, O).',
+    breaks: 'A new view proposes the batch that prepared in the highest view (4.4, O).',
     edits: [
       {
         file: 'consensus/pbft/new-view',
@@ -86,7 +86,7 @@ export const lies: readonly Mutant[] = [
   },
   {
     name: 'count-prepares-of-another-batch',
-    breaks: 'Prepares count for the batch whose digest they name (4.2).',
+    breaks: 'A PREPARE counts only for the batch whose digest it carries (4.2).',
     edits: [
       {
         file: slots,
@@ -100,7 +100,7 @@ export const lies: readonly Mutant[] = [
   },
   {
     name: 'count-commits-to-another-batch',
-    breaks: 'Commits count for the batch whose digest they name (4.2).',
+    breaks: 'A COMMIT counts only for the batch whose digest it carries (4.2).',
     edits: [
       {
         file: slots,
@@ -114,7 +114,7 @@ export const lies: readonly Mutant[] = [
   },
   {
     name: 'stable-whatever-is-stated',
-    breaks: 'A checkpoint is stable by equal statements (4.3).',
+    breaks: 'A checkpoint is stable only with matching statements (4.3).',
     edits: [
       {
         file: certificates,
@@ -129,7 +129,7 @@ export const lies: readonly Mutant[] = [
   },
   {
     name: 'believe-one-replica',
-    breaks: 'A client believes f + 1 equal answers, of which one at least is honest (4.1).',
+    breaks: 'A client waits for f + 1 matching replies, at least one of which is from a correct replica (4.1).',
     edits: [
       {
         file: 'consensus/pbft/votes',
@@ -143,7 +143,7 @@ export const lies: readonly Mutant[] = [
   },
   {
     name: 'accept-a-second-pre-prepare',
-    breaks: 'A backup accepts one pre-prepare at a sequence number in a view (4.2).',
+    breaks: 'A backup accepts only one pre-prepare per sequence number and view (4.2).',
     edits: [
       {
         file: 'consensus/pbft/normal',
@@ -153,12 +153,12 @@ export const lies: readonly Mutant[] = [
     ],
     nodes: 4,
     seedsMax: 100,
-    // Its own word for the first one may come to count for the second.
+    // The replica's own PREPARE for the first batch may be counted for the second.
     foundBy: ['no-contradiction', 'prepared-needs-quorum'],
   },
   {
     name: 'commit-for-another',
-    breaks: 'A commit is its sender’s (4.2): the channel says whose, and each replica counts once.',
+    breaks: 'A COMMIT counts only for its authenticated sender, and each replica counts once (4.2).',
     edits: [
       {
         file: 'consensus/pbft/normal',

@@ -3,11 +3,11 @@ import type { Mutant } from '../mutant.js';
 const newView = 'consensus/pbft/new-view';
 const viewChange = 'consensus/pbft/view-change';
 
-/** Section 4.4: what a view change tells, and what a new view must hold. */
+/** Mutants of PBFT's VIEW-CHANGE and NEW-VIEW messages (section 4.4). */
 export const views: readonly Mutant[] = [
   {
     name: 'tell-no-certificates',
-    breaks: 'A view change tells all that prepared above its stable checkpoint (4.4, P).',
+    breaks: 'A view change includes every batch that prepared above its stable checkpoint (4.4, P).',
     edits: [
       {
         file: viewChange,
@@ -21,7 +21,7 @@ export const views: readonly Mutant[] = [
   },
   {
     name: 'tell-what-is-not-executed',
-    breaks: 'What a replica has executed others may not have: a view change tells it too.',
+    breaks: 'A view change also includes executed batches, because other replicas may not have executed them.',
     edits: [
       {
         file: viewChange,
@@ -36,7 +36,7 @@ export const views: readonly Mutant[] = [
   },
   {
     name: 'propose-null-for-what-prepared',
-    breaks: 'A new view proposes again what prepared (4.4, O).',
+    breaks: 'A new view re-proposes the batches that prepared (4.4, O).',
     edits: [
       {
         file: newView,
@@ -65,7 +65,7 @@ export const views: readonly Mutant[] = [
   },
   {
     name: 'begin-a-view-one-short',
-    breaks: 'A view begins with the view changes of a quorum (4.4, V).',
+    breaks: 'A new view requires view changes from a quorum (4.4, V).',
     edits: [
       {
         file: newView,
@@ -93,7 +93,7 @@ export const views: readonly Mutant[] = [
   },
   {
     name: 'propose-over-the-new-view',
-    breaks: 'A new primary proposes behind what its view began with (4.4).',
+    breaks: 'A new primary continues after the last sequence number of its NEW-VIEW (4.4).',
     edits: [
       {
         file: newView,
@@ -107,7 +107,7 @@ export const views: readonly Mutant[] = [
   },
   {
     name: 'stay-in-a-left-view',
-    breaks: 'Who has asked for a view accepts nothing before it begins (4.4).',
+    breaks: 'A replica that has sent VIEW-CHANGE accepts no pre-prepares until the new view starts (4.4).',
     edits: [{ file: viewChange, find: 'state.isActive = false;', replace: '' }],
     nodes: 4,
     seedsMax: 20,
@@ -115,7 +115,7 @@ export const views: readonly Mutant[] = [
   },
   {
     name: 'keep-the-word-of-an-earlier-view',
-    breaks: 'What a new view proposes again has to be written again before it can prepare.',
+    breaks: 'A re-proposed batch must be persisted again before it can prepare in the new view.',
     edits: [
       {
         file: 'consensus/pbft/normal',
@@ -129,7 +129,7 @@ export const views: readonly Mutant[] = [
   },
   {
     name: 'never-ask-for-a-view',
-    breaks: 'A backup whose request is not executed in time asks for the next primary (4.4).',
+    breaks: 'A backup starts a view change if a request is not executed in time (4.4).',
     edits: [
       {
         file: viewChange,

@@ -5,7 +5,9 @@ const store = 'store/store';
 const session = 'consensus/client/session';
 const ownership = 'consensus/client/ownership';
 
-/** What sessions own in the store, and what their clients hear of it: the same under every protocol with a log. */
+/**
+ * Mutants of ephemeral entries, watches and watch events. This code is shared by every protocol with a log.
+ */
 export const belongings: readonly Mutant[] = [
   {
     name: 'watch-fires-twice',
@@ -23,7 +25,7 @@ export const belongings: readonly Mutant[] = [
   },
   {
     name: 'answer-without-events',
-    breaks: 'The answer to a command tells all events that its client has not heard of.',
+    breaks: 'The reply to a command includes all watch events that its client has not received.',
     edits: [
       {
         file: store,
@@ -38,7 +40,7 @@ export const belongings: readonly Mutant[] = [
   },
   {
     name: 'read-without-events',
-    breaks: 'The answer to a read tells all events that its client has not heard of.',
+    breaks: 'The reply to a read includes all watch events that its client has not received.',
     edits: [
       {
         file: store,
@@ -53,7 +55,7 @@ export const belongings: readonly Mutant[] = [
   },
   {
     name: 'tell-an-event-again',
-    breaks: 'A client tells its user of an event once, however many answers bring it.',
+    breaks: 'A client delivers a watch event once, however many replies carry it.',
     edits: [{ file: ownership, find: 'if (number <= ownership.heard) continue;', replace: '' }],
     nodes: 3,
     seedsMax: 100,
@@ -61,7 +63,7 @@ export const belongings: readonly Mutant[] = [
   },
   {
     name: 'answer-before-the-event',
-    breaks: 'A client tells its user of events before it hands on the answer that came with them.',
+    breaks: 'A client delivers watch events before the reply that carried them.',
     edits: [
       {
         file: session,
@@ -76,7 +78,7 @@ export const belongings: readonly Mutant[] = [
   },
   {
     name: 'forget-what-nobody-heard',
-    breaks: 'A session keeps an event until its client says that it has heard of it.',
+    breaks: 'A session keeps a watch event until its client acknowledges it.',
     edits: [{ file: owned, find: 'number > heard); } /**', replace: 'false); } /**' }],
     nodes: 3,
     seedsMax: 100,
@@ -84,7 +86,7 @@ export const belongings: readonly Mutant[] = [
   },
   {
     name: 'read-beside-a-watch',
-    breaks: 'Who watches something believes no answer that comes without the news of its session.',
+    breaks: 'A client with watches accepts only replies that carry its session’s events.',
     edits: [
       { file: session, find: 'if (isRead(mode) && ownership.sessionMs > 0)', replace: 'if (false)' },
       {
@@ -99,7 +101,7 @@ export const belongings: readonly Mutant[] = [
   },
   {
     name: 'snapshot-without-watches',
-    breaks: 'A snapshot holds what is watched.',
+    breaks: 'A snapshot includes the watches.',
     edits: [
       {
         file: owned,
@@ -113,7 +115,7 @@ export const belongings: readonly Mutant[] = [
   },
   {
     name: 'outlive-its-owner',
-    breaks: 'An ephemeral entry goes with its session.',
+    breaks: 'An ephemeral entry is deleted when its session ends.',
     edits: [{ file: owned, find: 'return [...owned.ephemerals].sort();', replace: 'return [];' }],
     nodes: 3,
     seedsMax: 100,
@@ -121,7 +123,7 @@ export const belongings: readonly Mutant[] = [
   },
   {
     name: 'lose-all-in-silence',
-    breaks: 'Who has lost its session, and all that it owned, is told so.',
+    breaks: 'A client is notified when its session and its resources have expired.',
     edits: [
       {
         file: ownership,
@@ -135,7 +137,7 @@ export const belongings: readonly Mutant[] = [
   },
   {
     name: 'claim-without-silence',
-    breaks: 'A server claims a session only after it was silent for its whole time.',
+    breaks: 'A server proposes to expire a session only after it has been silent for its whole timeout.',
     edits: [{ file: 'host/store/silence', find: 'now - silent.sinceMs >= sessionMs', replace: 'true' }],
     nodes: 3,
     seedsMax: 100,
@@ -143,7 +145,7 @@ export const belongings: readonly Mutant[] = [
   },
   {
     name: 'renew-too-late',
-    breaks: 'A client that owns something says a word thrice in the time that it may be silent.',
+    breaks: 'A client with session resources renews its session three times per timeout.',
     edits: [
       { file: ownership, find: 'Math.floor(ownership.sessionMs / 3)', replace: '1.1 * ownership.sessionMs' },
     ],

@@ -3,11 +3,11 @@ import type { Mutant } from '../mutant.js';
 
 const reads = 'consensus/raft/reads';
 
-/** Dissertation, chapter 6: reads, leases and sessions. */
+/** Mutants of Raft's reads, leases and sessions (dissertation, chapter 6). */
 export const clients: readonly Mutant[] = [
   {
     name: 'read-without-a-round',
-    breaks: 'A leader answers a read once a quorum has shown that it still leads (dissertation 6.4).',
+    breaks: 'A leader answers a read only after a quorum has confirmed its leadership (dissertation 6.4).',
     edits: [
       {
         file: reads,
@@ -35,7 +35,7 @@ export const clients: readonly Mutant[] = [
   },
   {
     name: 'confirm-by-an-earlier-round',
-    breaks: 'A read waits for a round that began after it came (dissertation 6.4, step 3).',
+    breaks: 'A read waits for a heartbeat round that started after the read arrived (dissertation 6.4, step 3).',
     edits: [
       {
         file: 'consensus/log/reads',
@@ -65,7 +65,7 @@ export const clients: readonly Mutant[] = [
   },
   {
     name: 'lease-longer-than-promised',
-    breaks: 'A lease ends before the voters that gave it may help another (dissertation 6.4.1).',
+    breaks: 'A lease expires before the voters that granted it may vote for another candidate (dissertation 6.4.1).',
     edits: [
       {
         file: 'consensus/log/lease',
@@ -81,7 +81,7 @@ export const clients: readonly Mutant[] = [
   {
     name: 'duplicate-applied-again',
     breaks:
-      'A command that comes again is answered like the first time, and not carried out again (8, dissertation 6.3).',
+      'A repeated command returns its original result and is not executed again (8, dissertation 6.3).',
     edits: [
       {
         file: 'store/store',
@@ -95,7 +95,7 @@ export const clients: readonly Mutant[] = [
   },
   {
     name: 'retry-under-a-new-number',
-    breaks: 'A client sends a command again under the number that it had (8, dissertation 6.3).',
+    breaks: 'A client retransmits a command under its original sequence number (8, dissertation 6.3).',
     edits: [
       {
         file: 'consensus/client/client',
@@ -123,7 +123,7 @@ export const clients: readonly Mutant[] = [
   },
   {
     name: 'write-in-any-session',
-    breaks: 'Only who has opened a session is heard in it: anybody else would use up its numbers.',
+    breaks: 'Only the client that opened a session may use it. Another client would use up its sequence numbers.',
     edits: [
       {
         file: 'store/sessions',
@@ -133,12 +133,13 @@ export const clients: readonly Mutant[] = [
     ],
     nodes: 3,
     seedsMax: 600,
-    // What it owns in another's session belongs to nobody: no store can be made of such a snapshot.
+    // Resources created in another client's session have no owner, so a store cannot be restored from such a
+    // snapshot.
     foundBy: ['linearizability', 'progress', 'own-code'],
   },
   {
     name: 'write-in-any-name',
-    breaks: 'A server takes no command into the log that names another client than the one that asks.',
+    breaks: 'A server rejects a command that names a client other than its sender.',
     edits: [
       {
         file: 'store/envelope',

@@ -4,11 +4,11 @@ const configuration = 'consensus/raft/configuration';
 const leader = 'consensus/raft/leader';
 const applying = 'consensus/log/applying';
 
-/** Sections 5.3 and 5.4.2: what is committed, and what is applied. */
+/** Mutants of how Raft commits and applies entries (sections 5.3 and 5.4.2). */
 export const commitment: readonly Mutant[] = [
   {
     name: 'commit-old-term-by-count',
-    breaks: 'Only entries of the own term are committed by counting (5.4.2, Figure 8).',
+    breaks: 'Only entries of the leader’s current term are committed by counting replicas (5.4.2, Figure 8).',
     edits: [
       {
         file: leader,
@@ -51,7 +51,7 @@ export const commitment: readonly Mutant[] = [
   {
     name: 'commit-beyond-the-last-new-entry',
     breaks:
-      "A follower's commit index goes no further than the entries that the message showed to agree (Figure 2, rule 5).",
+      'A follower’s commit index never passes the last entry that the message confirmed (Figure 2, rule 5).',
     edits: [
       {
         file: 'consensus/raft/follower',
@@ -65,7 +65,7 @@ export const commitment: readonly Mutant[] = [
   },
   {
     name: 'apply-before-commit',
-    breaks: 'A server applies only what is committed (5.3).',
+    breaks: 'A server applies only committed entries (5.3).',
     edits: [
       {
         file: applying,

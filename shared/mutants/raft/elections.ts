@@ -3,7 +3,7 @@ import type { Mutant } from '../mutant.js';
 const election = 'consensus/raft/election';
 const recovery = 'consensus/raft/recovery';
 
-/** Sections 5.1, 5.2 and 5.4.1: terms, votes, and who may win. */
+/** Mutants of Raft's terms, votes and election restriction (sections 5.1, 5.2 and 5.4.1). */
 export const elections: readonly Mutant[] = [
   {
     name: 'vote-twice',
@@ -89,7 +89,7 @@ export const elections: readonly Mutant[] = [
   },
   {
     name: 'vote-before-durable',
-    breaks: 'Term and vote are on stable storage before a message says so (Figure 2).',
+    breaks: 'The term and vote are on stable storage before any message depends on them (Figure 2).',
     edits: [
       {
         file: 'consensus/log/durability',
@@ -117,7 +117,7 @@ export const elections: readonly Mutant[] = [
   },
   {
     name: 'count-votes-of-an-earlier-term',
-    breaks: 'An answer of an earlier term counts for nothing (5.1).',
+    breaks: 'A response from an earlier term is ignored (5.1).',
     edits: [
       {
         file: 'consensus/raft/raft',

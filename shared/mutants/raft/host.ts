@@ -4,11 +4,13 @@ const instance = 'host/instance';
 const authorisation = 'host/messages/authorisation';
 const heldSends = 'host/messages/held-sends';
 
-/** What the host owes every protocol: the contract in `shared/src/core/process.ts`. */
+/**
+ * Mutants of the runtime, each of which breaks its contract with protocols in `shared/src/core/process.ts`.
+ */
 export const host: readonly Mutant[] = [
   {
     name: 'host-sends-without-waiting',
-    breaks: 'A message that waits for a write leaves once it is durable (`send.after`).',
+    breaks: 'A message that waits for a write is sent only once the write is durable (`send.after`).',
     edits: [
       {
         file: heldSends,
@@ -23,7 +25,7 @@ export const host: readonly Mutant[] = [
   {
     name: 'host-releases-all-at-any-write',
     breaks:
-      'A write that completes frees only the messages that waited for it, or for earlier ones (`send.after`).',
+      'A completed write releases only the messages that waited for it or for earlier writes (`send.after`).',
     edits: [
       {
         file: heldSends,
@@ -37,7 +39,7 @@ export const host: readonly Mutant[] = [
   },
   {
     name: 'host-tells-persisted-too-early',
-    breaks: '`persisted` comes once the write is durable.',
+    breaks: 'The `persisted` event is delivered only once the write is durable.',
     edits: [
       {
         file: instance,
@@ -52,7 +54,7 @@ export const host: readonly Mutant[] = [
   },
   {
     name: 'host-forgets-the-store',
-    breaks: 'A restarted store begins with the snapshot of its disk.',
+    breaks: 'After a restart, the store is restored from the snapshot on disk.',
     edits: [{ file: instance, find: 'this.#stores.committed.restore(image.snapshot.data);', replace: '' }],
     nodes: 3,
     seedsMax: 30,
@@ -60,7 +62,7 @@ export const host: readonly Mutant[] = [
   },
   {
     name: 'disk-hides-a-failed-write',
-    breaks: 'A write that failed is answered as failed, and so is all that follows (`Disk.write`).',
+    breaks: 'A failed write is reported as failed, and so are all later writes (`Disk.write`).',
     edits: [
       {
         file: 'host/disk/group-disk',
@@ -75,7 +77,7 @@ export const host: readonly Mutant[] = [
   {
     name: 'host-goes-by-the-clock-alone',
     breaks:
-      'A machine whose clock stood still while it slept notices it by the date: its lease may have ended.',
+      'A node whose monotonic clock stopped during sleep detects this from the wall clock, because its lease may have expired.',
     edits: [
       {
         file: 'host/host',
@@ -89,7 +91,7 @@ export const host: readonly Mutant[] = [
   },
   {
     name: 'read-what-the-store-refused',
-    breaks: 'An applied entry ends no node, whatever a client has put into it, traced or not.',
+    breaks: 'Applying an entry never crashes a node, whatever a client has put into it and whether or not tracing is on.',
     edits: [
       {
         file: 'store/chat',
@@ -103,7 +105,7 @@ export const host: readonly Mutant[] = [
   },
   {
     name: 'keep-the-rooms-of-received-snapshots',
-    breaks: 'A received snapshot lives for the step that hears of it: the next one finds room.',
+    breaks: 'A received snapshot is released after the step that handles it, which frees its slot for the next.',
     edits: [
       {
         file: 'host/snapshots/snapshot-transfer',
@@ -117,7 +119,7 @@ export const host: readonly Mutant[] = [
   },
   {
     name: 'host-obeys-anybody',
-    breaks: 'Only an administrator changes voters or leader.',
+    breaks: 'Only an administrator may change the voters or the leader.',
     edits: [
       {
         file: authorisation,

@@ -8,7 +8,7 @@ import { membership } from './membership.js';
 import { replication } from './replication.js';
 import { snapshots } from './snapshots.js';
 
-/** Raft's rules, and the host's under Raft, each broken once. */
+/** The mutants of Raft and of the runtime under Raft, each of which breaks one rule. */
 export const raft: MutantList = {
   protocol: 'raft',
   mutants: [

@@ -4,11 +4,11 @@ const configuration = 'consensus/raft/configuration';
 const history = 'consensus/raft/configuration-history';
 const membershipFile = 'consensus/raft/membership';
 
-/** Section 6, dissertation chapter 4: changes of voters. */
+/** Mutants of Raft's membership changes (section 6; dissertation, chapter 4). */
 export const membership: readonly Mutant[] = [
   {
     name: 'count-a-learner',
-    breaks: 'A learner counts for no majority (dissertation 4.2.1).',
+    breaks: 'A learner does not count towards a majority (dissertation 4.2.1).',
     edits: [
       {
         file: configuration,
@@ -22,7 +22,7 @@ export const membership: readonly Mutant[] = [
   },
   {
     name: 'joint-commits-by-the-new-alone',
-    breaks: 'During joint consensus agreement takes a majority of the old configuration too (6).',
+    breaks: 'During joint consensus, a commit also requires a majority of the old configuration (6).',
     edits: [
       {
         file: configuration,
@@ -36,7 +36,7 @@ export const membership: readonly Mutant[] = [
   },
   {
     name: 'joint-elects-by-the-new-alone',
-    breaks: 'During joint consensus an election takes a majority of the old configuration too (6).',
+    breaks: 'During joint consensus, an election also requires a majority of the old configuration (6).',
     edits: [
       {
         file: configuration,
@@ -50,7 +50,7 @@ export const membership: readonly Mutant[] = [
   },
   {
     name: 'joint-elects-by-the-old-alone',
-    breaks: 'During joint consensus an election takes a majority of the new configuration too (6).',
+    breaks: 'During joint consensus, an election also requires a majority of the new configuration (6).',
     edits: [
       {
         file: configuration,
@@ -64,7 +64,7 @@ export const membership: readonly Mutant[] = [
   },
   {
     name: 'leave-joint-before-it-is-committed',
-    breaks: 'A leader enters C_new once C_old,new is committed, and no change before the last one is (6).',
+    breaks: 'A leader enters C_new only after C_old,new is committed, and starts no change before the previous one is committed (6).',
     edits: [
       {
         file: membershipFile,
@@ -78,7 +78,7 @@ export const membership: readonly Mutant[] = [
   },
   {
     name: 'skip-joint-consensus',
-    breaks: 'Voters change by way of a configuration that needs majorities of both (6).',
+    breaks: 'Voters change through a joint configuration that requires majorities of both sets (6).',
     edits: [
       {
         file: membershipFile,
@@ -107,7 +107,7 @@ export const membership: readonly Mutant[] = [
   },
   {
     name: 'configuration-in-force-when-committed',
-    breaks: 'A server goes by the newest configuration of its log, committed or not (6).',
+    breaks: 'A server uses the latest configuration in its log, whether or not it is committed (6).',
     edits: [
       { file: history, find: 'state.configuration = configuration;', replace: '' },
       {
@@ -123,7 +123,7 @@ export const membership: readonly Mutant[] = [
   },
   {
     name: 'keep-a-cut-configuration',
-    breaks: 'An entry that is cut off takes its configuration with it (6).',
+    breaks: 'Truncating a configuration entry also reverts its configuration (6).',
     edits: [
       {
         file: history,

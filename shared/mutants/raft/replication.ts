@@ -3,7 +3,7 @@ import type { Mutant } from '../mutant.js';
 const follower = 'consensus/raft/follower';
 const durability = 'consensus/log/durability';
 
-/** Section 5.3: logs that agree, and what a follower may say of its own. */
+/** Mutants of Raft's log replication and of followers' acknowledgements (section 5.3). */
 export const replication: readonly Mutant[] = [
   {
     name: 'append-without-consistency-check',
@@ -38,7 +38,7 @@ export const replication: readonly Mutant[] = [
   {
     name: 'truncate-always',
     breaks:
-      'Only a conflict cuts the log: an old message says nothing of what lies behind its entries (5.3, rule 3).',
+      'Only a conflict truncates the log, because an old message implies nothing about later entries (5.3, rule 3).',
     edits: [
       {
         file: follower,
@@ -67,7 +67,7 @@ export const replication: readonly Mutant[] = [
   },
   {
     name: 'ack-repeated-entries-at-once',
-    breaks: 'Entries that come again while they are being written are acknowledged no sooner (Figure 2).',
+    breaks: 'Retransmitted entries that are still being written are acknowledged only once they are durable (Figure 2).',
     edits: [
       {
         file: follower,
@@ -81,7 +81,7 @@ export const replication: readonly Mutant[] = [
   },
   {
     name: 'ack-the-whole-log',
-    breaks: 'A follower acknowledges what the message showed to agree, not all that it holds (5.3).',
+    breaks: 'A follower acknowledges only the entries that the message confirmed, not its whole log (5.3).',
     edits: [
       {
         file: follower,
@@ -95,7 +95,7 @@ export const replication: readonly Mutant[] = [
   },
   {
     name: 'count-cut-entries-as-durable',
-    breaks: 'What was cut off the log is not durable any more (Figure 2).',
+    breaks: 'Truncated entries no longer count as durable (Figure 2).',
     edits: [
       {
         file: durability,
@@ -109,7 +109,7 @@ export const replication: readonly Mutant[] = [
   },
   {
     name: 'count-cut-writes-as-durable',
-    breaks: 'A write of entries that were cut off meanwhile makes none of the newer ones durable (Figure 2).',
+    breaks: 'A write of entries that have since been truncated does not make their replacements durable (Figure 2).',
     edits: [
       {
         file: durability,

@@ -2,7 +2,7 @@ import type { Mutant } from '../mutant.js';
 
 const snapshotsFile = 'consensus/raft/snapshots';
 
-/** Section 7: snapshots taken, sent and installed. */
+/** Mutants of how Raft takes, sends and installs snapshots (section 7). */
 export const snapshots: readonly Mutant[] = [
   {
     name: 'snapshot-with-a-later-configuration',
@@ -35,7 +35,7 @@ export const snapshots: readonly Mutant[] = [
   },
   {
     name: 'snapshot-without-sessions',
-    breaks: 'A snapshot holds the sessions too: they are part of the state (dissertation 6.3).',
+    breaks: 'A snapshot includes the sessions, because they are part of the state (dissertation 6.3).',
     edits: [{ file: 'store/store', find: 'sessions: this.#sessions.state(),', replace: 'sessions: [],' }],
     nodes: 3,
     seedsMax: 20,
@@ -43,7 +43,7 @@ export const snapshots: readonly Mutant[] = [
   },
   {
     name: 'install-a-stale-snapshot',
-    breaks: 'A snapshot of what is committed already changes nothing (7).',
+    breaks: 'A snapshot of entries that are already committed is ignored (7).',
     edits: [
       {
         file: snapshotsFile,

@@ -9,7 +9,7 @@ import { SparseRoom } from './testing/index.js';
 const voters = ['v1', 'v2', 'v3'];
 const others = Array.from({ length: 17 }, (_, i) => `n${i + 1}`);
 const all = [...voters, ...others];
-/** Each voter is linked to everybody, and the others to nobody else. */
+/** The initial number of links: each voter is linked to every node, and non-voters only to voters. */
 const linksOfVoters = 3 + 3 * 17;
 
 const protocols: readonly (readonly [
@@ -20,16 +20,16 @@ const protocols: readonly (readonly [
   ['best-effort', bestEffortServer as Process<unknown, unknown, unknown>, parseBestEffort({})],
   ['reliable', reliableServer as Process<unknown, unknown, unknown>, parseReliable({})],
   [
-    'reliable, without rounds of digests,',
+    'reliable (without digest rounds)',
     reliableServer as Process<unknown, unknown, unknown>,
     parseReliable({ syncEveryMs: 0 }),
   ],
 ];
 
 describe.each(protocols)(
-  'in a room of twenty, where not everybody is linked, %s broadcast',
+  '%s broadcast in a partially connected room of twenty nodes',
   (_name, process, options) => {
-    test('brings what anybody says to all, once, whether or not he has a vote', () => {
+    test('delivers broadcasts from voters and non-voters to every node exactly once', () => {
       const room = new SparseRoom(process, { options, voters, others });
       room.pass(1_000);
       expect(room.linkCount).toBe(linksOfVoters);
@@ -43,7 +43,7 @@ describe.each(protocols)(
   },
 );
 
-test('in a room of two hundred a sender asks for some links at a time, until all have heard it', () => {
+test('reaches all of two hundred nodes while opening only a limited number of links at a time', () => {
   const [[, process, options] = []] = protocols;
   if (process === undefined) expect.fail();
   const crowd = Array.from({ length: 197 }, (_, i) => `n${i + 1}`);
@@ -53,13 +53,13 @@ test('in a room of two hundred a sender asks for some links at a time, until all
   room.broadcast('n1', 'hello');
   for (let i = 0; i < 100; i++) {
     room.pass(100);
-    // Of those that it has let go some are about to end.
+    // Some links that the sender has released have not closed yet.
     expect(room.linkCount - linksBefore).toBeLessThanOrEqual(2 * 64);
   }
   expect(crowd.filter((node) => room.heard(node).join() !== 'hello')).toEqual([]);
 });
 
-test('a sender keeps the links that it asked for while it may go on, and then lets them go', () => {
+test('keeps a sender’s extra links for a minute after its last broadcast, and then closes them', () => {
   const [[, process, options] = []] = protocols;
   if (process === undefined) expect.fail();
   const room = new SparseRoom(process, { options, voters, others });

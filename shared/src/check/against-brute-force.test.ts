@@ -16,7 +16,7 @@ type Ran = {
 type Entry = { readonly value: Json; readonly version: number };
 type Tree = ReadonlyMap<string, Entry>;
 
-/** The store as its documentation describes it, told a second time and as plainly as can be. */
+/** A second, deliberately naive implementation of the store, written from its documentation. */
 function carryOut(
   tree: Tree,
   { f, key, value, ifVersion }: Asked,
@@ -49,7 +49,7 @@ function carryOut(
   return { tree: left, ok: true, found: value };
 }
 
-/** Tries every order there is. */
+/** Checks linearizability by trying every order. */
 function hasOrder(left: readonly Ran[], tree: Tree): boolean {
   if (left.every(({ type }) => type === 'info')) return true;
   const firstEnd = Math.min(...left.filter(({ type }) => type !== 'info').map(({ until }) => until));
@@ -95,7 +95,7 @@ function drawAsked(random: RandomState, keys: readonly string[], withLists: bool
   }
 }
 
-/** Operations of a correct store at random moments; then one answer, sometimes, is made another. */
+/** Generates a history of a correct store with random timing, and sometimes corrupts one result. */
 function drawHistory(seed: number, operations: number, keys: readonly string[], withLists: boolean): Ran[] {
   const random = seedRandom(seed, 'history');
   let tree: Tree = new Map();
@@ -128,7 +128,7 @@ function spoil(ran: Ran[], random: RandomState): void {
     ran[at] = { ...one, type: one.type === 'ok' ? 'fail' : 'ok' };
 }
 
-describe('the checker agrees with trying every order', () => {
+describe('the checker agrees with a brute-force search', () => {
   const seeds = fc.integer({ min: 0, max: 0x7fffffff });
   const verdicts = (withLists: boolean, keys: readonly string[]): Set<string> => {
     const seen = new Set<string>();
@@ -144,21 +144,24 @@ describe('the checker agrees with trying every order', () => {
     return seen;
   };
 
-  it('on one path', () => {
+  it('for histories on one path', () => {
     expect(verdicts(false, ['/a'])).toEqual(new Set(['linearizable', 'violated']));
   });
 
-  it('on several paths', () => {
+  it('for histories on several paths', () => {
     expect(verdicts(false, ['/a', '/b'])).toEqual(new Set(['linearizable', 'violated']));
   });
 
-  it('on several paths with listings', () => {
+  it('for histories on several paths with list operations', () => {
     expect(verdicts(true, ['/a', '/a/x', '/a/y/z', '/b'])).toEqual(new Set(['linearizable', 'violated']));
   });
 });
 
-describe('the checker decides big histories within its bound', () => {
-  /** Processes that each ask one thing after another; each operation takes effect at a random moment of its interval. */
+describe('the checker decides large histories within its step limit', () => {
+  /**
+   * Generates a history of sequential processes in which each operation takes effect at a random instant of
+   * its interval.
+   */
   function bigHistory(
     seed: number,
     operations: number,
@@ -211,14 +214,14 @@ describe('the checker decides big histories within its bound', () => {
     expect(checkLinearizability(lines)).toEqual({ verdict: 'linearizable' });
   });
 
-  it('and finds the one stale read in 20,000 operations', () => {
+  it('finds a single stale read among 20,000 operations', () => {
     const lines = bigHistory(8, 20_000, 20, 10, 0.01);
     const at = lines.findLastIndex(
       ({ f, type, value }) => f === 'get' && type === 'ok' && typeof value === 'number',
     );
     const line = lines[at];
     const other = lines.find(({ f, key, type }) => f === 'put' && type === 'ok' && key === line?.key);
-    if (line === undefined || other === undefined) throw new Error('the history has a get and a put');
+    if (line === undefined || other === undefined) throw new Error('Expected the history to contain a get and a put.');
     lines[at] = { ...line, value: other.value };
     expect(checkLinearizability(lines)).toMatchObject({ verdict: 'violated', key: line.key });
   });

@@ -2,9 +2,12 @@ import * as v from 'valibot';
 import type { Json, PlainCommand } from '../store/index.js';
 
 /**
- * One line of a history, two for each operation. `op` numbers the operations of one process. `value` is what is written on
- * `invoke` (a cas: `[from, to]`), what was found on the `ok` of a get (the value) or list (the paths). `fail`: carried
- * out, the condition did not hold. `info`: nobody knows whether it took effect, or ever will. The line of `window.quorate`.
+ * One line of an operation history, as returned by `window.quorate.history()`. Each operation has an
+ * invocation line and a completion line, and `op` numbers the operations of one process.
+ *
+ * On `invoke`, `value` is the value to write (`[from, to]` for a cas). On `ok`, it is the result of a get or
+ * the paths of a list. `fail` means that the operation was executed but its condition did not hold. `info`
+ * means that the outcome is unknown.
  */
 export type OperationLine = {
   readonly op: number;
@@ -17,7 +20,10 @@ export type OperationLine = {
   readonly timeMs: number;
 };
 
-/** A history that contradicts itself or can't be read. The message says where and what was expected. */
+/**
+ * Thrown for a history that is malformed or inconsistent. The message gives the location and what was
+ * expected.
+ */
 export class HistoryError extends Error {
   override readonly name = 'HistoryError';
 }
@@ -29,13 +35,16 @@ const LineSchema = v.object({
   type: v.picklist(['invoke', 'ok', 'fail', 'info']),
   f: v.picklist(['get', 'put', 'delete', 'cas', 'list', 'sync']),
   key: v.string(),
-  // Whatever JSON.parse has read is JSON.
+  // Anything that JSON.parse returns is valid JSON.
   value: v.custom<Json>(() => true),
   ifVersion: v.exactOptional(whole),
   timeMs: v.pipe(v.number(), v.finite()),
 });
 
-/** Reads a history of one JSON object a line; empty lines don't count. Throws `HistoryError` with the line's number. */
+/**
+ * Parses a history with one JSON object per line, ignoring empty lines. Throws a `HistoryError` with the line
+ * number.
+ */
 export function parseHistory(text: string): OperationLine[] {
   const lines: OperationLine[] = [];
   text.split('\n').forEach((line, at) => {

@@ -11,7 +11,7 @@ type Written = {
 };
 type Came = { readonly type: 'ok' | 'fail' | 'info'; readonly found?: Json } | 'open';
 
-/** One operation as it is written in the tests below: from when until when, by whom, what, and what came of it. */
+/** One operation of a test history: its process, interval, invocation and completion. */
 type Told = {
   readonly by: string;
   readonly from: number;
@@ -65,12 +65,12 @@ function historyOf(told: readonly Told[]): OperationLine[] {
 
 const verdictOf = (...told: readonly Told[]): string => checkLinearizability(historyOf(told)).verdict;
 
-describe('a history that some order explains is linearizable', () => {
-  it('when nothing happened at all', () => {
+describe('checkLinearizability accepts', () => {
+  it('an empty history', () => {
     expect(verdictOf()).toBe('linearizable');
   });
 
-  it('when one process does one thing after the other', () => {
+  it('sequential operations of one process', () => {
     expect(
       verdictOf(
         tell('p', 0, 1, get('/a'), ok(null)),
@@ -85,7 +85,7 @@ describe('a history that some order explains is linearizable', () => {
     ).toBe('linearizable');
   });
 
-  it('when two reads beside a write see it and then not, by different processes at once', () => {
+  it('two overlapping reads during a write, of which only the earlier one sees it', () => {
     expect(
       verdictOf(
         tell('w', 0, 10, put('/a', 1)),
@@ -95,7 +95,7 @@ describe('a history that some order explains is linearizable', () => {
     ).toBe('linearizable');
   });
 
-  it('when a write of unknown outcome takes effect long after it was given up', () => {
+  it('a write of unknown outcome that takes effect long after its timeout', () => {
     expect(
       verdictOf(
         tell('w', 0, 1, put('/a', 1), info),
@@ -106,13 +106,13 @@ describe('a history that some order explains is linearizable', () => {
     ).toBe('linearizable');
   });
 
-  it('when a write that never completed never took effect', () => {
+  it('a write that never completes and never takes effect', () => {
     expect(verdictOf(tell('w', 0, 0, put('/a', 1), 'open'), tell('p', 2, 3, get('/a'), ok(null)))).toBe(
       'linearizable',
     );
   });
 
-  it('when versions count from one, and anew after a deletion', () => {
+  it('versions that start at one and restart after a deletion', () => {
     expect(
       verdictOf(
         tell('p', 0, 1, put('/a', 1, 0)),
@@ -125,13 +125,13 @@ describe('a history that some order explains is linearizable', () => {
     ).toBe('linearizable');
   });
 
-  it('when a refused write had no condition: it was refused for another reason and changed nothing', () => {
+  it('a rejected unconditional write that changes nothing', () => {
     expect(verdictOf(tell('p', 0, 1, put('/a', 1), fail), tell('p', 2, 3, get('/a'), ok(null)))).toBe(
       'linearizable',
     );
   });
 
-  it('when a listing sees all of one moment', () => {
+  it('list results that each reflect a single instant', () => {
     expect(
       verdictOf(
         tell('p', 0, 1, put('/a/x', 1)),
@@ -143,20 +143,20 @@ describe('a history that some order explains is linearizable', () => {
     ).toBe('linearizable');
   });
 
-  it('when operations of the same moment on different clocks are taken as concurrent', () => {
+  it('a read of the old value that starts at the timestamp at which a write completes', () => {
     expect(verdictOf(tell('p', 0, 5, put('/a', 1)), tell('q', 5, 6, get('/a'), ok(null)))).toBe(
       'linearizable',
     );
   });
 
-  it('when a reopened tab numbers its operations anew and leaves an old one open', () => {
+  it('a reopened tab that reuses the number of an operation that is still open', () => {
     const lines = historyOf([tell('p', 0, 0, put('/a', 1), 'open'), tell('p', 5, 6, get('/a'), ok(1))]);
     expect(checkLinearizability(lines.map((line) => ({ ...line, op: 1 }))).verdict).toBe('linearizable');
   });
 });
 
-describe('a history that no order explains is violated', () => {
-  it('by a stale read', () => {
+describe('checkLinearizability reports a violation', () => {
+  it('for a stale read', () => {
     expect(
       verdictOf(
         tell('p', 0, 1, put('/a', 1)),
@@ -166,11 +166,11 @@ describe('a history that no order explains is violated', () => {
     ).toBe('violated');
   });
 
-  it('by a lost update', () => {
+  it('for a lost update', () => {
     expect(verdictOf(tell('p', 0, 1, put('/a', 1)), tell('q', 2, 3, get('/a'), ok(null)))).toBe('violated');
   });
 
-  it('by a command that was applied twice', () => {
+  it('for a command that was applied twice', () => {
     expect(
       verdictOf(
         tell('p', 0, 1, put('/a', 1)),
@@ -181,7 +181,7 @@ describe('a history that no order explains is violated', () => {
     ).toBe('violated');
   });
 
-  it('by a command of unknown outcome that was applied twice', () => {
+  it('for a command of unknown outcome that was applied twice', () => {
     expect(
       verdictOf(
         tell('w', 0, 1, put('/a', 1), info),
@@ -193,15 +193,15 @@ describe('a history that no order explains is violated', () => {
     ).toBe('violated');
   });
 
-  it('by a read from the future', () => {
+  it('for a read of a value that is only written later', () => {
     expect(verdictOf(tell('q', 0, 1, get('/a'), ok(1)), tell('p', 2, 3, put('/a', 1)))).toBe('violated');
   });
 
-  it('by a read of what nobody wrote', () => {
+  it('for a read of a value that was never written', () => {
     expect(verdictOf(tell('p', 0, 3, put('/a', 1)), tell('q', 1, 2, get('/a'), ok(9)))).toBe('violated');
   });
 
-  it('by reads that go back', () => {
+  it('for a read that returns an older value than an earlier read', () => {
     expect(
       verdictOf(
         tell('w', 0, 10, put('/a', 1)),
@@ -211,7 +211,7 @@ describe('a history that no order explains is violated', () => {
     ).toBe('violated');
   });
 
-  it('by two processes that both won the same compare-and-set', () => {
+  it('for two processes that both win the same compare-and-set', () => {
     expect(
       verdictOf(
         tell('p', 0, 1, put('/a', 0)),
@@ -221,15 +221,15 @@ describe('a history that no order explains is violated', () => {
     ).toBe('violated');
   });
 
-  it('by a compare-and-set that was refused where it had to match', () => {
+  it('for a compare-and-set that failed although its condition held', () => {
     expect(verdictOf(tell('p', 0, 1, put('/a', 1)), tell('p', 2, 3, cas('/a', 1, 2), fail))).toBe('violated');
   });
 
-  it('by two processes that both created a path', () => {
+  it('for two processes that both create the same path', () => {
     expect(verdictOf(tell('p', 0, 3, put('/a', 1, 0)), tell('q', 0, 3, put('/a', 2, 0)))).toBe('violated');
   });
 
-  it('by a deletion at a version that was long over', () => {
+  it('for a deletion that succeeds with an outdated version', () => {
     expect(
       verdictOf(
         tell('p', 0, 1, put('/a', 1)),
@@ -239,7 +239,7 @@ describe('a history that no order explains is violated', () => {
     ).toBe('violated');
   });
 
-  it('by a listing that mixes two moments, though each of its paths alone would be fine', () => {
+  it('for a list result that mixes two instants, although each path alone is consistent', () => {
     expect(
       verdictOf(
         tell('p', 0, 1, put('/a', 1)),
@@ -251,12 +251,12 @@ describe('a history that no order explains is violated', () => {
     ).toBe('violated');
   });
 
-  it('by a listing that shows a path nobody wrote, or leaves one out', () => {
+  it('for a list result that includes an unwritten path or omits a written one', () => {
     expect(verdictOf(tell('p', 0, 1, list('/'), ok(['/ghost'])))).toBe('violated');
     expect(verdictOf(tell('p', 0, 1, put('/a/b', 1)), tell('p', 2, 3, list('/a'), ok([])))).toBe('violated');
   });
 
-  it('even when it is one path among many fine ones, and says which and why', () => {
+  it('on one path among many correct ones, with that path and the reason', () => {
     const told = [
       ...Array.from({ length: 5 }, (_, i) => tell('p', 10 * i, 10 * i + 1, put(`/fine/${i}`, i))),
       tell('p', 60, 61, put('/bad', 1)),
@@ -271,12 +271,12 @@ describe('a history that no order explains is violated', () => {
     expect(verdict.operations.map(({ type }) => type)).toEqual(['invoke', 'ok']);
   });
 
-  it('by events of the same moment where one recorder saw their order', () => {
+  it('for events with equal timestamps when a single recorder observed their order', () => {
     const lines = historyOf([tell('p', 0, 5, put('/a', 1)), tell('q', 5, 6, get('/a'), ok(null))]);
     expect(checkLinearizability(lines, { order: 'lines' }).verdict).toBe('violated');
   });
 
-  it('unless the clocks may have been that far apart', () => {
+  it('for a stale read only if the clock error cannot explain it', () => {
     const lines = historyOf([tell('p', 0, 5, put('/a', 1)), tell('q', 7, 8, get('/a'), ok(null))]);
     expect(checkLinearizability(lines).verdict).toBe('violated');
     expect(checkLinearizability(lines, { clockErrorMs: 1 }).verdict).toBe('linearizable');
@@ -284,25 +284,25 @@ describe('a history that no order explains is violated', () => {
   });
 });
 
-describe('the search is bounded', () => {
-  /** Writes all at once, and a read of what none of them wrote: every subset must be tried. */
+describe('the bounded search', () => {
+  /** Concurrent writes and a read of a value that none of them wrote, so that every subset must be tried. */
   const hard = historyOf([
     ...Array.from({ length: 14 }, (_, i) => tell(`w${i}`, 0, 100, put('/a', i))),
     tell('q', 101, 102, get('/a'), ok('none of them')),
   ]);
 
-  it('and says undecided beyond the bound, never linearizable', () => {
+  it('returns undecided, not linearizable, when it exceeds the step limit', () => {
     expect(checkLinearizability(hard, { stepsMax: 1_000 })).toMatchObject({
       verdict: 'undecided',
       key: '/a',
     });
   });
 
-  it('and says undecided when the caller has no more time', () => {
+  it("returns undecided when the caller's time has expired", () => {
     expect(checkLinearizability(hard, { expired: () => true })).toMatchObject({ verdict: 'undecided' });
   });
 
-  it('and still reports what another path proves', () => {
+  it('still reports a violation on another path when one path is undecided', () => {
     const bad = historyOf([tell('q', 200, 201, get('/b'), ok('future'))]).map((line) => ({
       ...line,
       op: 99,
@@ -314,17 +314,17 @@ describe('the search is bounded', () => {
   });
 });
 
-describe('a history that contradicts itself is refused', () => {
+describe('checkLinearizability throws for an inconsistent history with', () => {
   const [invoked, completed] = historyOf([tell('p', 0, 1, put('/a', 1))]);
   if (invoked === undefined || completed === undefined) throw new Error('two lines');
 
   it.each([
     ['a completion without an invocation', [completed], 'never invoked'],
     ['a second completion', [invoked, completed, completed], 'completes twice'],
-    ['a completion of something else', [invoked, { ...completed, key: '/b' }], 'was invoked as put /a'],
+    ['a completion for a different path', [invoked, { ...completed, key: '/b' }], 'was invoked as put /a'],
     ['a completion before its invocation', [invoked, { ...completed, timeMs: -1 }], 'before it is invoked'],
     ['a get that failed', historyOf([tell('p', 0, 1, get('/a'), fail)]), 'no condition'],
-    ['a list answered with no paths', historyOf([tell('p', 0, 1, list('/a'), ok(1))]), 'answered with paths'],
+    ['a list result that is not an array of paths', historyOf([tell('p', 0, 1, list('/a'), ok(1))]), 'must return an array of paths'],
     ['a cas without two values', [{ ...invoked, f: 'cas' as const }], '[from, to]'],
   ])('%s', (_, lines, why) => {
     expect(() => checkLinearizability(lines)).toThrow(HistoryError);

@@ -4,12 +4,18 @@ import { childOf, Model, type State, type Step } from './model.js';
 import { nameOf, type Operation, type Ordering, pairOperations } from './operations.js';
 import { findOrder, type SearchLimits } from './search.js';
 
-/** Steps of the search for one partition: some seconds' work, a thousand times what a well-behaved history takes. */
+/**
+ * Default limit on search steps per partition. It allows a few seconds of work, about a thousand times what a
+ * typical history needs.
+ */
 export const stepsMaxDefault = 2_000_000;
 
 export type CheckOptions = Partial<Ordering & SearchLimits>;
 
-/** `key` is the path the verdict is about; `operations` the lines of the one that fits nowhere and those around it. */
+/**
+ * The result of a linearizability check. `key` is the affected path. `operations` holds the lines of the
+ * operation that cannot be ordered and of those concurrent with it.
+ */
 export type Verdict =
   | { readonly verdict: 'linearizable' }
   | {
@@ -21,11 +27,13 @@ export type Verdict =
   | { readonly verdict: 'undecided'; readonly key: string; readonly why: string };
 
 /**
- * Decides whether a history of the store, empty at its start, is linearizable: whether every operation can have taken
- * effect at one moment between its invocation and its completion. Paths are checked one by one, which is enough (Herlihy
- * and Wing, locality); a listing joins the paths below it into one partition, so that it is checked as one look at all of
- * them. Gives up on a partition after `stepsMax` steps of the search, or when `expired` says so, and never calls a history
- * linearizable without having found an order. Throws `HistoryError` when the lines contradict each other.
+ * Checks whether a history of an initially empty store is linearizable, that is, whether each operation can
+ * have taken effect at one instant between its invocation and its completion.
+ *
+ * Paths are checked separately (Herlihy and Wing, locality), except that a list operation joins the paths
+ * below it into one partition. A partition is `undecided` after `maxSteps` search steps or once `expired`
+ * returns true. The verdict is `linearizable` only if an order was found. Throws `HistoryError` if the lines
+ * are inconsistent.
  */
 export function checkLinearizability(lines: readonly OperationLine[], options: CheckOptions = {}): Verdict {
   const { order = 'time', clockErrorMs = 0, stepsMax = stepsMaxDefault, expired = () => false } = options;
@@ -45,8 +53,8 @@ export function checkLinearizability(lines: readonly OperationLine[], options: C
       };
     }
     if (found.kind === 'undecided') {
-      const bound = found.expired ? 'the time given' : `the bound of ${stepsMax} steps`;
-      const why = `${bound} was reached among ${operations.length} operations; check fewer, or allow more`;
+      const bound = found.expired ? 'the time limit' : `the limit of ${stepsMax} steps`;
+      const why = `${bound} was reached with ${operations.length} operations; check fewer operations or raise the limit`;
       undecided ??= { verdict: 'undecided', key, why };
     }
   }
@@ -76,7 +84,7 @@ function did(invoke: OperationLine, completion: OperationLine | null): string {
     : `${what}${condition} took effect`.trim();
 }
 
-/** Groups operations by path; paths that one listing covers go together. */
+/** Groups operations by path. Paths covered by the same list operation form one group. */
 function partition(operations: readonly Operation[]): Operation[][] {
   const paths = [...new Set(operations.map(({ invoke }) => invoke.key))];
   const leaders = new Map(paths.map((path) => [path, path]));
@@ -89,7 +97,7 @@ function partition(operations: readonly Operation[]): Operation[][] {
     operations.filter(({ invoke }) => invoke.f === 'list').map(({ invoke }) => invoke.key),
   );
   for (const parent of listed) {
-    // The listing itself is told from what is at its own path, which it says nothing about.
+    // A list operation gets its own key, because it reveals nothing about the value at its own path.
     leaders.set(listingOf(parent), listingOf(parent));
     for (const path of paths) {
       if (childOf(parent, path) !== null) leaders.set(leaderOf(path), leaderOf(listingOf(parent)));

@@ -3,7 +3,10 @@ import { encodeCanonical } from '../wire/index.js';
 import type { OperationLine } from './history.js';
 import { isList, type Operation } from './operations.js';
 
-/** When an operation may take effect. `cell` numbers a path, `value` a value; see `Model`. */
+/**
+ * The condition under which an operation can take effect. `cell` is the index of a path and `wanted` is a
+ * value ID or version; see `StoreModel`.
+ */
 export type Condition =
   | { readonly kind: 'none' }
   | {
@@ -12,7 +15,7 @@ export type Condition =
       readonly wanted: number;
       readonly equal: boolean;
     }
-  /** For each child, the cells at or below it and whether the listing showed it. */
+  /** For each child of the listed path, the cells at or below it and whether the list result included it. */
   | {
       readonly kind: 'children';
       readonly children: readonly { readonly cells: readonly number[]; readonly shown: boolean }[];
@@ -21,7 +24,10 @@ export type Condition =
 
 export type Effect = { readonly kind: 'put' | 'delete'; readonly cell: number; readonly value: number };
 
-/** An operation as the search sees it. `effect` null: it only observes. `optional`: it may also never take effect. */
+/**
+ * An operation as the linearizability search sees it. `effect` is null for a read-only step. An `optional`
+ * step has an unknown outcome and may never take effect.
+ */
 export type Step = {
   readonly operation: Operation;
   readonly optional: boolean;
@@ -29,19 +35,19 @@ export type Step = {
   readonly effect: Effect | null;
 };
 
-/** The paths' values and versions. Interned: equal states are the same object. */
+/** The values and versions of all paths. States are interned, so equal states are the same object. */
 export type State = {
   readonly id: number;
   readonly values: readonly number[];
   readonly versions: readonly number[];
 };
 
-/** The value where there is nothing; also that of `null`, which a get can't tell apart and a cas treats alike. */
+/** The value ID of an absent path. It is also the ID of `null`, which get and cas treat in the same way. */
 const nothing = 0;
 
 /**
- * The store as a sequential object over the paths of one partition. Versions count up to a cap, above which no condition
- * in the history tells them apart: 0 where none looks at them, 1 where only existence matters.
+ * A sequential model of the store for the paths of one partition. Versions are capped at the highest number
+ * that any condition in the history distinguishes: 0 if none uses them, and 1 if only existence matters.
  */
 export class Model {
   readonly paths: readonly string[];
@@ -68,7 +74,7 @@ export class Model {
     this.initial = this.#intern(zeros, zeros);
   }
 
-  /** Whether `step` may take effect in `state`. */
+  /** Returns whether `step` can take effect in `state`. */
   holds({ condition }: Step, { values, versions }: State): boolean {
     switch (condition.kind) {
       case 'none':
@@ -86,7 +92,7 @@ export class Model {
     }
   }
 
-  /** The state after `step` has taken effect in `state`. */
+  /** Returns the state after `step` takes effect in `state`. */
   after({ effect }: Step, state: State): State {
     if (effect === null) return state;
     const { cell, kind, value } = effect;
@@ -96,7 +102,7 @@ export class Model {
     return this.#intern(state.values.with(cell, value), state.versions.with(cell, version));
   }
 
-  /** For people: what an operation of `f` at `path` would meet in `state`. */
+  /** Describes, for error messages, what an operation `f` on `path` would observe in `state`. */
   describe(state: State, f: OperationLine['f'], path: string): string {
     if (f === 'list') {
       const children = this.paths.map((at, cell) => (state.versions[cell] === 0 ? null : childOf(path, at)));
@@ -143,7 +149,10 @@ export class Model {
     this.#versionCaps[cell] = Math.max(this.#versionCaps[cell] ?? 0, cap);
   }
 
-  /** Null for what tells nothing: a look whose answer never came, a refusal that had no condition. */
+  /**
+   * Converts an operation to a step. Returns null if it constrains nothing, such as a read without a response
+   * or a rejected unconditional write.
+   */
   #stepOf(operation: Operation): Step | null {
     const { invoke, completion } = operation;
     const type = completion?.type ?? 'info';
@@ -203,7 +212,10 @@ export class Model {
   }
 }
 
-/** The child of `parent` at or above `path`; null when `path` is not below `parent`. */
+/**
+ * Returns the direct child of `parent` that equals or contains `path`, or null if `path` is not below
+ * `parent`.
+ */
 export function childOf(parent: string, path: string): string | null {
   const prefix = parent === '/' ? '/' : `${parent}/`;
   if (!path.startsWith(prefix)) return null;
@@ -211,7 +223,7 @@ export function childOf(parent: string, path: string): string | null {
   return end === -1 ? path : path.slice(0, end);
 }
 
-/** Values compare by what they say, not by the order of their keys. */
+/** Returns a canonical key for a value, independent of the order of its object keys. */
 function keyOf(value: Json): string {
   let key = '';
   for (const byte of encodeCanonical(value)) key += String.fromCharCode(byte);
@@ -219,9 +231,9 @@ function keyOf(value: Json): string {
 }
 
 /**
- * Leaves out what may never have taken effect and could explain nothing if it had: its path's versions are looked at by
- * nobody, no condition wants its value, and none wants a value to be another. Such a step could be taken out of any
- * explanation, since until the next write nobody could have observed it.
+ * Removes writes of unknown outcome that no operation could have observed: no condition uses their path's
+ * version, requires their value or requires a different value. Removing such a write from a valid order
+ * leaves it valid.
  */
 function withoutUseless(steps: readonly Step[]): readonly Step[] {
   const wanted = new Set<string>();

@@ -1,23 +1,32 @@
 import type { Json } from '../store/index.js';
 import { HistoryError, type OperationLine } from './history.js';
 
-/** An operation with the interval in which it took effect, if it did. */
+/** An operation of a history, with the interval in which it can have taken effect. */
 export type Operation = {
   readonly invoke: OperationLine;
-  /** Null or `info`: unknown; it may take effect at any time from `from` on, or never. */
+  /**
+   * The completion line. If it is null or `info`, the operation may take effect at any time after `from`, or
+   * never.
+   */
   readonly completion: OperationLine | null;
-  /** Positions in the order of all events; `until` is infinite while the outcome is unknown. */
+  /**
+   * Position of the invocation in the order of all events. `until` is that of the completion, or infinity if
+   * the outcome is unknown.
+   */
   readonly from: number;
   readonly until: number;
 };
 
 export type Ordering = {
   /**
-   * `time`: by `timeMs`, for histories that several have recorded; events of the same moment count as concurrent.
-   * `lines`: as the lines stand, for a single recorder that saw everything.
+   * How events are ordered. `time`: by `timeMs`, for histories from several recorders, where equal times
+   * count as concurrent. `lines`: by line order, for a single recorder.
    */
   readonly order: 'time' | 'lines';
-  /** How far the recorders' clocks may be apart; intervals are widened by it. Only with order `time`. */
+  /**
+   * Maximum difference between the recorders' clocks, by which intervals are widened. Applies only to the
+   * order `time`.
+   */
   readonly clockErrorMs: number;
 };
 
@@ -29,8 +38,9 @@ type Open = {
 };
 
 /**
- * Pairs the lines of a history. A process that numbers anew (its tab was opened again) leaves what was open unknown.
- * Throws `HistoryError`.
+ * Pairs the invocations and completions of a history. If a process reuses an operation number after its tab
+ * was reopened, the earlier open operation keeps an unknown outcome. Throws `HistoryError` for inconsistent
+ * lines.
  */
 export function pairOperations(lines: readonly OperationLine[], ordering: Ordering): Operation[] {
   const all: Open[] = [];
@@ -54,7 +64,7 @@ export function pairOperations(lines: readonly OperationLine[], ordering: Orderi
   return place(all, ordering);
 }
 
-/** A name for people: which operation of which process. */
+/** Describes an operation and its process for error messages. */
 export function nameOf({ f, key, process, op }: OperationLine): string {
   return `${f} ${key} (operation ${op} of ${process})`;
 }
@@ -70,7 +80,8 @@ function place(all: readonly Open[], { order, clockErrorMs }: Ordering): Operati
   const times = new Set<number>();
   for (const { invoke } of all) times.add(invoke.timeMs - clockErrorMs);
   for (const { completion } of known) if (completion !== null) times.add(completion.timeMs + clockErrorMs);
-  // Two positions a moment: all that begins at it comes before all that ends at it, so they are concurrent.
+  // Each time gets two positions. Invocations precede completions at the same time, which makes those
+  // operations concurrent.
   const positions = new Map([...times].sort((a, b) => a - b).map((time, rank) => [time, 2 * rank]));
   const positionOf = (time: number): number => positions.get(time) ?? 0;
   return all.map(({ invoke, completion }) => ({
@@ -86,20 +97,20 @@ function place(all: readonly Open[], { order, clockErrorMs }: Ordering): Operati
 
 function checkInvocation(line: OperationLine): void {
   if (line.f === 'cas' && (!isList(line.value) || line.value.length !== 2)) {
-    throw new HistoryError(`${nameOf(line)}: a cas is invoked with [from, to]`);
+    throw new HistoryError(`${nameOf(line)}: a cas must be invoked with [from, to]`);
   }
 }
 
 function checkCompletion(invoke: OperationLine, line: OperationLine): void {
   if (line.f !== invoke.f || line.key !== invoke.key) {
-    throw new HistoryError(`${nameOf(line)} completes what was invoked as ${nameOf(invoke)}`);
+    throw new HistoryError(`${nameOf(line)} completes an operation that was invoked as ${nameOf(invoke)}`);
   }
   if (line.timeMs < invoke.timeMs) throw new HistoryError(`${nameOf(line)} completes before it is invoked`);
   if (line.type === 'fail' && (line.f === 'get' || line.f === 'list')) {
     throw new HistoryError(`${nameOf(line)}: a ${line.f} has no condition that could fail`);
   }
   if (line.type === 'ok' && line.f === 'list' && !(isList(line.value) && line.value.every(isText))) {
-    throw new HistoryError(`${nameOf(line)}: a list is answered with paths`);
+    throw new HistoryError(`${nameOf(line)}: a list must return an array of paths`);
   }
 }
 

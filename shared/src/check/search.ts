@@ -1,15 +1,20 @@
 import type { Model, State, Step } from './model.js';
 
 export type SearchLimits = {
-  /** Steps of the search, one for each configuration visited and each operation tried on one. */
+  /**
+   * Maximum number of search steps. Each configuration visited and each operation tried counts as one step.
+   */
   readonly stepsMax: number;
-  /** Asked now and then; true gives up. */
+  /** Polled periodically. Returning true aborts the search. */
   readonly expired: () => boolean;
 };
 
 export type Found =
   | { readonly kind: 'order' }
-  /** No order explains `stuck`, the first completed operation that none got past; `states` are those it was tried in. */
+  /**
+   * No valid order exists. `stuck` is the first completed operation that no order could get past, and
+   * `states` are the states in which it was tried.
+   */
   | {
       readonly kind: 'none';
       readonly stuck: Step;
@@ -19,8 +24,9 @@ export type Found =
   | { readonly kind: 'undecided'; readonly steps: number; readonly expired: boolean };
 
 /**
- * Everything before the completion of the `at`-th completed operation has been put in order, and led to `state`. `done`
- * are operations in order already that complete later, `used` those of unknown outcome that were let take effect.
+ * A node of the search. All operations that complete before the `at`-th completed one have been linearized,
+ * leading to `state`. `done` lists the linearized operations that complete later, and `used` the operations
+ * of unknown outcome that have taken effect.
  */
 type Configuration = {
   readonly at: number;
@@ -29,10 +35,13 @@ type Configuration = {
   readonly used: readonly number[];
 };
 
-/** Who must meet one value of one cell, and who writes it, by rank. */
+/** The ranks of the operations that must read one value of one cell, and of those that write it. */
 type Need = { readonly readers: number[]; readonly writers: number[]; readonly optionalWriters: number[] };
 type Frame = { readonly configuration: Configuration; next: number; candidates: readonly Candidate[] | null };
-/** `rank` is the place among the completed, or, for `optional`, among those of unknown outcome. */
+/**
+ * A step that may be linearized next. `rank` is its index among the completed operations or, if `optional`,
+ * among those of unknown outcome.
+ */
 type Candidate = { readonly step: Step; readonly rank: number; readonly optional: boolean };
 type Pending = {
   readonly reads: readonly number[];
@@ -41,17 +50,19 @@ type Pending = {
 };
 
 const statesShownMax = 5;
-/** How many steps pass between two looks at the clock. */
+/** Number of steps between two calls of `expired`. */
 const expiryInterval = 1_024;
 
 /**
- * Looks for a sequential order that explains a history: just-in-time linearization (Lowe, Testing for linearizability,
- * 2017), which is Wing and Gong's search where an operation is put in order only when a completion needs it, with the
- * configurations seen so far remembered. On top of it:
- * - what only observes takes its place as soon as a state fits: that changes no state, so it can't be too early;
- * - of two configurations that differ in `used` alone, the one that used less can do all that the other can;
- * - a value that some completed operation must still meet is not overwritten while nobody is left to write it again;
- * - an operation of unknown outcome is let take effect only right before something that needs it.
+ * Searches for a sequential order that explains a history, using just-in-time linearization (Lowe, Testing
+ * for linearizability, 2017). This is Wing and Gong's search with memoised configurations, in which an
+ * operation is linearized only when a completion requires it. It adds four optimisations:
+ * - A read is linearized as soon as the state matches, because it changes nothing.
+ * - A configuration is skipped if an otherwise equal one that used a subset of its unknown outcomes was
+ *   visited.
+ * - A value that a completed operation has yet to read is not overwritten unless another write can restore
+ *   it.
+ * - An operation of unknown outcome takes effect only directly before an operation that needs it.
  */
 export function findOrder(model: Model, limits: SearchLimits): Found {
   return new Search(model, limits).run();
@@ -60,7 +71,10 @@ export function findOrder(model: Model, limits: SearchLimits): Found {
 class Search {
   readonly #model: Model;
   readonly #limits: SearchLimits;
-  /** Completed operations by completion, those of unknown outcome by invocation. */
+  /**
+   * Completed operations, sorted by completion. `#optional` holds those of unknown outcome, sorted by
+   * invocation.
+   */
   readonly #completed: readonly Step[];
   readonly #optional: readonly Step[];
   readonly #pending: readonly Pending[];
@@ -109,7 +123,10 @@ class Search {
     return this.#nothingFits();
   }
 
-  /** Puts in place whatever only observes and fits, and passes completions that are in order already. */
+  /**
+   * Linearizes all pending reads that match the state, and advances past completions that are already
+   * linearized.
+   */
   #settle({ at: from, state, done: before, used }: Configuration): Configuration {
     let at = from;
     let done = before;
@@ -120,17 +137,18 @@ class Search {
         if (step !== undefined && !done.includes(rank) && this.#model.holds(step, state))
           done = withNumber(done, rank);
       }
-      // `done` is sorted and holds nothing that completed before.
+      // `done` is sorted and contains no operation that completed earlier.
       if (done[0] !== at) break;
       done = done.slice(1);
     }
     return { at, state, done, used };
   }
 
-  /** The next configuration that follows from a frame's, or null when all have been tried. */
+  /** Returns the next successor of a frame's configuration, or null when all have been tried. */
   #advance(frame: Frame): Configuration | null {
     const { configuration } = frame;
-    // Most often the operation that completes next can take effect next: then the others need not be looked at.
+    // Usually the operation that completes next can take effect next, so try it before computing the other
+    // candidates.
     if (frame.next === 0) {
       frame.next = 1;
       const step = this.#completed[configuration.at];
@@ -149,7 +167,10 @@ class Search {
     return null;
   }
 
-  /** What comes of letting `candidate` take effect; null where it can't, or where that would lead nowhere. */
+  /**
+   * Returns the configuration after a candidate takes effect, or null if it cannot or that would be a dead
+   * end.
+   */
   #try(from: Configuration, { step, rank, optional }: Candidate): Configuration | null {
     this.#steps += 1;
     const { at, state } = from;
@@ -162,7 +183,10 @@ class Search {
     return step.effect !== null && this.#losesValue(state, next, step.effect.cell) ? null : next;
   }
 
-  /** Whether a value was overwritten that a completed operation has yet to meet and nobody is left to write. */
+  /**
+   * Returns whether a value was overwritten that a completed operation has yet to read and that no remaining
+   * write can restore.
+   */
   #losesValue(before: State, { at, state, done, used }: Configuration, cell: number): boolean {
     const value = before.values[cell] ?? 0;
     if (state.values[cell] === value) return false;
@@ -176,7 +200,10 @@ class Search {
     );
   }
 
-  /** Who may take effect before the next completion: first those that make it fit at once, unknown outcomes last. */
+  /**
+   * Returns the operations that can take effect before the next completion. Those that enable that completion
+   * come first, and within each part, unknown outcomes come last.
+   */
   #candidates({ at, state, done, used }: Configuration): Candidate[] {
     const pending = this.#pending[at];
     const next = this.#completed[at];
@@ -203,7 +230,9 @@ class Search {
     return step === undefined ? [] : [{ step, rank, optional }];
   }
 
-  /** Whether a configuration that can do all that this one can was visited; remembers this one if not. */
+  /**
+   * Returns whether an equal or more permissive configuration was already visited. If not, records this one.
+   */
   #isSeen({ at, state, done, used }: Configuration): boolean {
     const key = `${at} ${state.id} ${done.join()}`;
     const seen = this.#seen.get(key);
@@ -227,7 +256,7 @@ class Search {
 
   #nothingFits(): Found {
     const stuck = this.#completed[this.#furthest];
-    if (stuck === undefined) throw new RangeError('a search that found no order was stuck somewhere');
+    if (stuck === undefined) throw new RangeError('A failed search must have a stuck operation.');
     const { from, until } = stuck.operation;
     const concurrent = this.#model.steps.filter(
       (step) => step !== stuck && step.operation.from < until && step.operation.until > from,
@@ -236,7 +265,7 @@ class Search {
   }
 }
 
-/** For each completion: who has been invoked before it and completes no earlier. */
+/** Returns, for each completion, the operations that were invoked before it and do not complete earlier. */
 function pendingAt(completed: readonly Step[], optional: readonly Step[]): Pending[] {
   const byInvocation = completed
     .map((_, rank) => rank)
@@ -277,7 +306,7 @@ function needsOf(completed: readonly Step[], optional: readonly Step[]): Readonl
   return needs;
 }
 
-/** The conditions of those that might take effect next and can't yet. */
+/** The conditions of the candidate operations that cannot take effect in the current state. */
 class Wishes {
   readonly #model: Model;
   readonly #state: State;
@@ -297,8 +326,8 @@ class Wishes {
   }
 
   /**
-   * Whether `step`, if it took effect now, would let another one do so. If not, then whatever comes next could have come
-   * without it, except that a version that it raised stays raised.
+   * Returns whether applying `step` now would unblock another operation or change a version. Otherwise, any
+   * following operation could also occur without it.
    */
   areServedBy(step: Step): boolean {
     const { effect } = step;
@@ -314,13 +343,13 @@ function placeOf(steps: readonly Step[], rank: number): number {
   return steps[rank]?.operation.from ?? 0;
 }
 
-/** Sorted `numbers` with one more in its place. */
+/** Returns a copy of the sorted `numbers` with `added` inserted in order. */
 function withNumber(numbers: readonly number[], added: number): readonly number[] {
   const at = numbers.findIndex((number) => number > added);
   return at === -1 ? [...numbers, added] : numbers.toSpliced(at, 0, added);
 }
 
-/** Whether all of sorted `some` is in sorted `all`. */
+/** Returns whether the sorted list `some` is a subset of the sorted list `all`. */
 function isSubset(some: readonly number[], all: readonly number[]): boolean {
   if (some.length > all.length) return false;
   let at = 0;

@@ -1,14 +1,16 @@
-/** A rule of our own code does not hold. The host crashes the node, the simulator reports the seed. */
+/**
+ * Thrown when an internal assertion fails. The runtime crashes the node, and the simulator reports the seed.
+ */
 export class AssertionFailed extends Error {
   override readonly name = 'AssertionFailed';
 }
 
-/** Throws `AssertionFailed` unless `condition` holds. `rule` is a sentence that says what must hold. */
+/** Throws `AssertionFailed` unless `condition` is true. `message` states the condition that must hold. */
 export function assert(condition: boolean, rule: string): asserts condition {
   if (!condition) throw new AssertionFailed(rule);
 }
 
-/** Marks a branch that no value can reach; fails to compile when a union has grown. */
+/** Marks an unreachable branch. The call stops compiling when a new member of the union is not handled. */
 export function unreachable(value: never): never {
   throw new AssertionFailed(`unreachable: ${JSON.stringify(value)}`);
 }

@@ -10,7 +10,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('the first wish is met at once, those soon after it by one more run', () => {
+test('runs the first request immediately and merges the following ones into one call', () => {
   const run = vi.fn();
   const coalesced = new Coalesced(run, () => 200, timers);
   for (let i = 0; i < 50; i += 1) coalesced.ask();
@@ -25,7 +25,7 @@ test('the first wish is met at once, those soon after it by one more run', () =>
   expect(run).toHaveBeenCalledTimes(3);
 });
 
-test('a wish made while it runs is met later, and a run that throws does not end it', () => {
+test('defers a request made inside the callback, and keeps working after the callback throws', () => {
   let runs = 0;
   const coalesced = new Coalesced(
     () => {

@@ -1,6 +1,9 @@
 type Timers = { readonly after: (ms: number, run: () => void) => unknown };
 
-/** Does something at once, and then, however often it is asked for, at most every so many ms; the last wish is always met. */
+/**
+ * Throttles a callback. The first request runs it immediately, and further requests within the interval are
+ * merged into one call at the end of the interval.
+ */
 export class Coalesced {
   readonly #run: () => void;
   readonly #everyMs: () => number;
@@ -8,7 +11,9 @@ export class Coalesced {
   #isResting = false;
   #isAsked = false;
 
-  /** `everyMs` of 0: each wish is met at once. */
+  /**
+   * `everyMs` returns the minimum interval between calls. If it returns 0, every request runs immediately.
+   */
   constructor(run: () => void, everyMs: () => number, scheduler: Timers) {
     this.#run = run;
     this.#everyMs = everyMs;

@@ -2,26 +2,26 @@ import * as v from 'valibot';
 import { expect, it } from 'vitest';
 import { admitJump, CounterSchema, counterMax, jumpMax, nextCounter } from './counter.js';
 
-it('a counter of a peer is whole, not negative, and not above its end', () => {
+it('accepts only integer counters from 0 to the maximum', () => {
   for (const given of [0, 1, Date.UTC(2100), counterMax])
     expect(v.is(CounterSchema, given), `${given}`).toBe(true);
   for (const given of [-1, 0.5, counterMax + 1, Number.MAX_SAFE_INTEGER, Number.NaN, '1', null])
     expect(v.is(CounterSchema, given), `${given}`).toBe(false);
 });
 
-it('the next value is beyond all that is known, and others take it even at the end', () => {
+it('increments the highest known counter value and saturates at the maximum', () => {
   expect(nextCounter(3, 7)).toBe(8);
   expect(nextCounter(counterMax, 7)).toBe(counterMax);
   expect(v.is(CounterSchema, nextCounter(counterMax))).toBe(true);
 });
 
-it('admits a jump of up to jumpMax at once, and never the last value', () => {
+it('admits a jump of up to maxJump immediately, and rejects a jump to the maximum counter', () => {
   const guard = { rejectedJumps: 0 };
   expect([3, 7, 7 + jumpMax].map((received) => admitJump(guard, received, 7))).toEqual([true, true, true]);
   expect(admitJump(guard, counterMax, 7)).toBe(false);
 });
 
-it('admits a jump of three times jumpMax with the third message, every time', () => {
+it('admits a jump of three times maxJump on every third message', () => {
   const guard = { rejectedJumps: 0 };
   const admitted = Array.from({ length: 6 }, () => admitJump(guard, 3 * jumpMax, 0));
   expect(admitted).toEqual([false, false, true, false, false, true]);

@@ -1,15 +1,19 @@
 import * as v from 'valibot';
 
 /**
- * The highest that a number which only rises may be: a clock, a stamp, a version. No honest node comes near it (in ms since
- * 1970 it is the year 10889), and one more, or twice as much, is still exact: what a peer claims can't break sums.
+ * Maximum value of a monotonic counter, such as a clock, timestamp or version. No correct node comes near it:
+ * as a Unix time in ms, it is the year 10889. Twice this value is still a safe integer, so a peer's value
+ * cannot make arithmetic inexact.
  */
 export const counterMax = 2 ** 48;
 
-/** A counter as a peer tells it: whole, from 0 to `counterMax`. */
+/** Validates a counter received from a peer: an integer from 0 to `maxCounter`. */
 export const CounterSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(counterMax));
 
-/** The next value of a counter of one's own; it stands still at the end, so that others go on taking it. */
+/**
+ * Returns one more than the highest known value. It saturates at `maxCounter`, so that peers still accept the
+ * result.
+ */
 export function nextCounter(...beyond: readonly number[]): number {
   return Math.min(counterMax, Math.max(...beyond) + 1);
 }
@@ -24,8 +28,9 @@ export type JumpGuard = {
 };
 
 /**
- * Returns whether a node whose counter is `known` may act on a peer's value, `received`. A jump of n times `jumpMax` takes n messages. One
- * message therefore cannot exhaust the counter, and a node that is far behind still catches up, because its peers retransmit.
+ * Returns whether a node whose counter is `known` may act on a peer's value, `received`. A jump of n times
+ * `maxJump` takes n messages. One message therefore cannot exhaust the counter, and a node that is far behind
+ * still catches up, because its peers retransmit.
  */
 export function admitJump(guard: JumpGuard, received: number, known: number): boolean {
   const jump = received - known;

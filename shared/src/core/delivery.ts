@@ -1,41 +1,47 @@
 import type { NodeId } from './ids.js';
 
 /**
- * Names one broadcast, for all time of its run. The incarnation rises with each restart of the origin, which has it on its
- * disk before it uses it; the sequence rises with each broadcast of an incarnation. So no name is given twice.
+ * Identifies a broadcast uniquely within a run. The origin increments and persists its incarnation on each
+ * restart, and increments the sequence number for each broadcast, so an id is never reused.
  */
 export type BroadcastId = {
   readonly origin: NodeId;
-  /** From 1. */
+  /** The origin's incarnation number, starting at 1. */
   readonly incarnation: number;
-  /** From 1; a protocol that keeps its broadcasts across restarts may go on counting where the last incarnation ended. */
+  /**
+   * Sequence number, starting at 1. A protocol that persists its broadcasts may continue the previous
+   * incarnation's count.
+   */
   readonly sequence: number;
 };
 
-/** What a broadcast protocol's server indicates when it delivers a broadcast, at its origin too. */
+/**
+ * The output of a broadcast protocol's server when it delivers a broadcast. The origin also delivers its own
+ * broadcasts.
+ */
 export type Delivery = BroadcastId & {
   readonly type: 'delivery';
   readonly payload: Uint8Array;
 };
 
 /**
- * What a server that logs its deliveries indicates once after a restart, before any new delivery: those that its log still
- * holds, in their order. They are not delivered again: the last of them may never have been indicated, since the node may
- * crash between the write and its word, and whoever stands above tells by their ids.
+ * The deliveries that a server finds in its log after a restart, in order. The server emits them once, before
+ * any new delivery, and does not deliver them again. A crash between the write and the indication means that
+ * the layer above may have missed the last few, which it detects by their ids.
  */
 export type Recovery = { readonly type: 'recovery'; readonly deliveries: readonly Delivery[] };
 
-/** Whether what an instance indicated is a delivered broadcast. */
+/** Returns whether an instance's output is a delivered broadcast. */
 export function isDelivery(output: unknown): output is Delivery {
   return hasType(output, 'delivery') && 'payload' in output && output.payload instanceof Uint8Array;
 }
 
-/** Whether what an instance indicated are the deliveries of its earlier lives. */
+/** Returns whether an instance's output is the list of deliveries recovered from its earlier incarnations. */
 export function isRecovery(output: unknown): output is Recovery {
   return hasType(output, 'recovery') && 'deliveries' in output && Array.isArray(output.deliveries);
 }
 
-/** One word for an id, the same for equal ones: for keys and for people. */
+/** Formats a broadcast id as `origin/incarnation/sequence`, for use as a map key or for display. */
 export function broadcastName({ origin, incarnation, sequence }: BroadcastId): string {
   return `${origin}/${incarnation}/${sequence}`;
 }

@@ -5,7 +5,7 @@ import type { Effect, ProcessEvent } from './process.js';
 type Snapshot = { readonly index: Index; readonly meta: unknown };
 export type WrittenValue = { readonly key: string; readonly value: unknown };
 
-/** A write under way, and where the log will end when it completes. Those of snapshots have no id. */
+/** A write in progress, with the log's last index after it completes. Snapshot writes have no write id. */
 type PendingWrite = {
   readonly write: WriteId | null;
   readonly ops: readonly DiskOp[];
@@ -14,16 +14,16 @@ type PendingWrite = {
 };
 
 /**
- * What one node's disk is known to hold, as told by its writes and their completions: what a crash would leave. For checkers, which hold
- * what a node says against it.
+ * A model of one node's disk, built from its writes and their completions. It shows what would survive a
+ * crash. Invariant checkers compare the node's messages with it.
  */
 export type DiskMirror = {
   readonly values: Map<string, unknown>;
   snapshot: Snapshot | null;
-  /** The durable entries after `offset`, as they were written. */
+  /** `log` contains the durable entries after this index, in their stored form. */
   offset: Index;
   readonly log: unknown[];
-  /** In order. */
+  /** Writes in progress, oldest first. */
   readonly pending: PendingWrite[];
 };
 
@@ -32,8 +32,8 @@ export function createMirror(): DiskMirror {
 }
 
 /**
- * Follows what an event completed. Before `beginWrites`: a completion is of an earlier step's write. Answers with the values that have
- * become durable, in order.
+ * Applies the writes that `event` completes, and returns the values that became durable, in order. Call it
+ * before `beginWrites`, because a completion always refers to an earlier step's write.
  */
 export function completeWrites<Message>(
   mirror: DiskMirror,
@@ -57,7 +57,7 @@ export function completeWrites<Message>(
   } else if (event.type === 'snapshotTaken' || event.type === 'snapshotInstalled') {
     while (pending.some(({ snapshot }) => snapshot?.index === event.index)) applyNext(mirror, done);
   } else if (event.type === 'snapshotRejected') {
-    // It was refused before anything of it was written.
+    // The snapshot was rejected before any of it was written.
     const at = pending.findLastIndex(({ snapshot }) => snapshot !== null);
     if (at >= 0) pending.splice(at, 1);
   }
@@ -86,7 +86,7 @@ function begin(
   mirror.pending.push({ write, ops, snapshot, lastIndex: Math.max(lastIndex, snapshot?.index ?? 0) });
 }
 
-/** What the disk holds for certain under a key when a message that waits for `after` leaves. */
+/** Returns the value that is guaranteed to be on disk under `key` once the write `after` has completed. */
 export function valueHeldBy({ values, pending }: DiskMirror, after: WriteId, key: string): unknown {
   let held = values.get(key);
   for (const { write, ops } of pending) {
@@ -97,13 +97,13 @@ export function valueHeldBy({ values, pending }: DiskMirror, after: WriteId, key
   return held;
 }
 
-/** Where the log on disk ends by then, for certain. */
+/** Returns the last log index that is guaranteed to be on disk once the write `after` has completed. */
 export function lastIndexHeldBy(mirror: DiskMirror, after: WriteId): Index {
   const covered = mirror.pending.findLast(({ write }) => write !== null && write <= after);
   return Math.max(covered?.lastIndex ?? mirror.offset + mirror.log.length, mirror.snapshot?.index ?? 0);
 }
 
-/** The entry at `index` of the log on disk, as it was written; undefined where it holds none, or only its snapshot does. */
+/** Returns the durable log entry at `index` in its stored form, or undefined if it is absent or compacted. */
 export function logEntryHeld({ offset, log }: DiskMirror, index: Index): unknown {
   return log[index - offset - 1];
 }

@@ -1,8 +1,9 @@
 import type { Index, Reign } from './ids.js';
 
 /**
- * What a `persist` effect writes. One instance's disk is a few named values, one indexed log and at most one snapshot;
- * the batch is atomic. `compactTo` drops the log's entries up to and with `index`.
+ * One operation of a `persist` effect. An instance's disk has a few named values, one indexed log and at most
+ * one snapshot. The operations of one effect are atomic. `compactTo` drops log entries up to and including
+ * `index`.
  */
 export type DiskOp =
   | { readonly kind: 'set'; readonly key: string; readonly value: unknown }
@@ -10,10 +11,13 @@ export type DiskOp =
   | { readonly kind: 'truncateFrom'; readonly index: Index }
   | { readonly kind: 'compactTo'; readonly index: Index };
 
-/** A command that a write puts into the log, or into a slot of it, under a reign. */
+/** A command that a disk write stores at a log index or slot, with the epoch of the entry. */
 export type WrittenEntry = { readonly index: Index; readonly reign: Reign; readonly command: Uint8Array };
 
-/** Commands that a node has accepted together for one sequence number. `digest`: the first digits of theirs, as its observation shows them. */
+/**
+ * A batch of commands that a node has accepted for one sequence number. `digest` is the prefix of the batch's
+ * digest that the node's `Observation` shows.
+ */
 export type Proposal = {
   readonly sequence: number;
   readonly reign: Reign;
@@ -21,13 +25,19 @@ export type Proposal = {
   readonly commands: readonly Uint8Array[];
 };
 
-/** What the disk held when the instance started. `log` is contiguous and rising; `snapshot` covers up to its index. */
+/**
+ * The contents of an instance's disk when it starts. `log` is contiguous and ascending. `snapshot` covers all
+ * entries up to its index.
+ */
 export type DiskImage = {
   readonly values: { readonly [key: string]: unknown };
   readonly log: readonly { readonly index: Index; readonly value: unknown }[];
-  /** `digest` is that of the snapshot's bytes, for a protocol that `provesSnapshots`. */
+  /**
+   * The stored snapshot, if any. `digest` is the hash of its bytes, and is set if the protocol has
+   * `provesSnapshots`.
+   */
   readonly snapshot: { readonly index: Index; readonly meta: unknown; readonly digest?: string } | null;
 };
 
-/** A disk that holds nothing: a node's first start. */
+/** The disk contents of a node that starts for the first time. */
 export const emptyDisk: DiskImage = { values: {}, log: [], snapshot: null };

@@ -1,15 +1,22 @@
 import type { NodeId } from './ids.js';
 
-/** What a node says where it may say one thing alone. `slot` names the place, `what` tells contents apart: a digest, a node. */
+/**
+ * A node's claim about a slot for which a correct node makes only one claim, such as its vote in a term.
+ * `slot` identifies the slot. `what` identifies the claimed content, for example by a digest or a node id.
+ */
 export type Saying = { readonly slot: string; readonly what: string };
 
 /**
- * What a signed statement excludes: an honest signer says nothing else in this slot, in none of its lives. `rests` is the statement
- * of another node that it must have had before: two that rest on different ones mean that somebody lies.
+ * The claim in a signed statement. A correct signer never makes a different claim for the same slot, even
+ * after a restart. `basis` is another node's statement that the signer must have received first. Two claims
+ * with conflicting bases prove that some node is Byzantine.
  */
 export type Exclusive = Saying & { readonly rests?: Saying & { readonly signer: NodeId } };
 
-/** What a node may say one thing about only. Its numbers follow: `entry 3/17`. */
+/**
+ * The kinds of slot for which a correct node makes only one claim. A slot name is its kind followed by
+ * numbers, such as `entry 3/17`.
+ */
 export type SlotKind =
   | 'accept'
   | 'accepted'
@@ -24,8 +31,8 @@ export type SlotKind =
   | 'value'
   | 'vote';
 
-/** A `Saying` whose content is worked out where it is needed. */
+/** A `Claim` whose content is computed on demand. */
 export type SayingLater = { readonly slot: `${SlotKind} ${string}`; readonly what: () => string };
 
-/** Of slots and contents; both go over the network. */
+/** Maximum length of a claim's slot and of its content, both of which are sent over the network. */
 export const sayingLengthMax = 64;

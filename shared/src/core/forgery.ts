@@ -1,7 +1,10 @@
 import type { NodeId } from './ids.js';
 import { nextInt, pick, type RandomState } from './random.js';
 
-/** The ways to lie that take a protocol's own knowledge; by these names everywhere. Any node can hold back, delay and repeat. */
+/**
+ * The Byzantine strategies that need protocol-specific message mutation. Withholding, delaying and replaying
+ * messages work for any protocol and are not listed.
+ */
 export const forgedStrategies = [
   'equivocating',
   'corrupt-digest',
@@ -14,7 +17,7 @@ export const forgedStrategies = [
 ] as const;
 export type ForgedStrategy = (typeof forgedStrategies)[number];
 
-/** Those that a protocol without signatures knows: its nodes trust each other. */
+/** The mutation strategies that apply to protocols without signatures, whose nodes trust each other. */
 export const strategiesWhereTrusted: readonly ForgedStrategy[] = [
   'equivocating',
   'corrupt-digest',
@@ -24,16 +27,23 @@ export const strategiesWhereTrusted: readonly ForgedStrategy[] = [
   'colluding',
 ];
 
-/** What a message is for, as far as a liar has to know. */
+/**
+ * The protocol-independent classification of a message, from which a Byzantine strategy decides how to mutate
+ * it.
+ */
 export type Word = {
   readonly kind: 'proposal' | 'vote' | 'view-change' | 'new-view' | 'checkpoint' | 'reply' | 'other';
-  /** Who leads the reign that it speaks of; null where it speaks of none. */
+  /** The leader of the epoch that the message refers to, or null if it refers to no epoch. */
   readonly leader: NodeId | null;
 };
 
 /**
- * How a message is made a lie. `other-order`: the same requests otherwise, and votes for that; `other-digest`, `other-sequence`: about
- * something else; `left-out`: without what it had to tell, or what it lacks; `other-state`, `other-result`: of a state or an execution that was not.
+ * The ways in which a Byzantine node can mutate a message.
+ *
+ * - `other-order`: reorders the proposed requests, or votes for the reordered proposal.
+ * - `other-digest`, `other-sequence`: changes the digest or the sequence number.
+ * - `left-out`: omits information that the message should report.
+ * - `other-state`, `other-result`: reports a false state or execution result.
  */
 export type Lie =
   | 'other-order'
@@ -47,34 +57,43 @@ export type LiarContext<Message = never> = {
   readonly self: NodeId;
   readonly voters: readonly NodeId[];
   readonly random: RandomState;
-  /** True if other nodes must derive the same forged proposal. It may then depend only on the proposal itself, not on `kept`. */
+  /**
+   * True if other nodes must derive the same forged proposal. It may then depend only on the proposal itself,
+   * not on `savedMessages`.
+   */
   readonly isColluding?: boolean;
-  /** By each proposal that the liar has met, as its protocol names it, the digest of the same in another order. */
+  /** Maps each proposal seen so far, by a protocol-specific key, to the digest of its reordered variant. */
   readonly otherOrders: Map<string, string>;
-  /** What the liar keeps of what it has met, to show it where it proves something else; by keys of the protocol. */
+  /**
+   * Messages that the Byzantine node has saved to reuse as misleading evidence, by protocol-specific keys.
+   */
   readonly kept: Map<string, Message>;
 };
 
 /**
- * What only a protocol can know: how its messages are made lies. A lie carries the liar's own statements unsigned, so that its
- * host signs them with its key like a truth; others' statements it can pass on, or make up without a signature that holds.
- * Everything follows from the context's generator, so that colluders with equal seeds tell equal lies.
+ * Mutates one protocol's messages on behalf of a Byzantine node. The node's own statements are left unsigned,
+ * and its runtime signs them as usual. Other nodes' statements can be relayed, or fabricated without a valid
+ * signature. All randomness comes from the context, so colluders with the same seed produce the same
+ * mutations.
  */
 export interface Forgery<Message> {
-  /** Those that mean something in this protocol: no others are offered or taken. All of them, where it does not say. */
+  /**
+   * The strategies that this protocol supports. Others are neither offered nor accepted. Defaults to all
+   * strategies.
+   */
   readonly strategies?: readonly ForgedStrategy[];
   wordOf(message: Message, voters: readonly NodeId[]): Word;
-  /** Takes note of a proposal, its own or another's. */
+  /** Records a proposal, sent or received, for use in later mutations. */
   learn(message: Message, context: LiarContext<Message>): void;
-  /** The lie; null where none of this kind can be made of the message. The message itself stays as it is. */
+  /** Returns a mutated copy of the message, or null if this kind of mutation does not apply to it. */
   forge(message: Message, lie: Lie, context: LiarContext<Message>): Message | null;
-  /** Votes for whatever is proposed here. */
+  /** Returns votes for the proposal in `message`, whether or not the proposal is valid. */
   agree(message: Message, context: LiarContext<Message>): readonly Message[];
-  /** The same word as another node's, with no signature of that one. */
+  /** Returns a copy of the message that claims to come from node `as`, without that node's signature. */
   impersonate(message: Message, as: NodeId, context: LiarContext<Message>): Message | null;
 }
 
-/** The same bytes with one of them changed. */
+/** Returns a copy of `bytes` with one random bit flipped. */
 export function otherBytes(bytes: Uint8Array, random: RandomState): Uint8Array {
   const other = bytes.slice();
   const at = other.length === 0 ? 0 : nextInt(random, 0, other.length - 1);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { forgetOldest } from './forget-oldest.js';
 
-test('what was put in first goes first, and only what is too much', () => {
+test('evicts the oldest entries until the collection fits its limit', () => {
   const names = new Set(['a', 'b', 'c', 'd']);
   forgetOldest(names, 2);
   expect([...names]).toEqual(['c', 'd']);

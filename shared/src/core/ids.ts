@@ -1,19 +1,24 @@
-/** A node: 26 characters of lower-case base32, derived from the tab's public key. */
+/** Identifies a node: 26 characters of lower-case base32, derived from the tab's public key. */
 export type NodeId = string;
-/** One start of a protocol. Frames, disks, sessions and traces carry it, so that nothing old reaches a new run. */
+/**
+ * Identifies a run of a protocol. Frames, disks, sessions and traces carry it, so that stale data cannot
+ * reach a new run.
+ */
 export type RunId = string;
-/** One Process inside a run at one node: `server`, `client`, a `detector` below them. */
+/** Names one of a node's Processes within a run, such as `server`, `client` or `detector`. */
 export type InstanceName = string;
-/** Position in a log, from 1; 0 means "before the first". */
+/** A log index, starting at 1. Index 0 is the position before the first entry. */
 export type Index = number;
-/** Raft's term, a ballot's counter, ZAB's epoch, PBFT's view. */
+/**
+ * The number of a leadership period: Raft's term, the counter of a Paxos ballot, ZAB's epoch or PBFT's view.
+ */
 export type Reign = number;
-/** Names one `persist` effect of one instance; rises by one with each. */
+/** Identifies a `persist` effect of an instance. It increases by one with each write. */
 export type WriteId = number;
-/** Names a request that a local user made of a client Process. */
+/** Identifies a request that the local user has submitted to a client Process. */
 export type RequestId = number;
 
-/** The total order in which nodes are listed wherever an order must not depend on a hash. */
+/** Compares node ids by code unit. Use it wherever the order of nodes must be deterministic. */
 export function compareIds(a: NodeId, b: NodeId): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

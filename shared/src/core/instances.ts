@@ -2,34 +2,45 @@ import { assert } from './assert.js';
 import type { InstanceName, NodeId } from './ids.js';
 import type { Process } from './process.js';
 
-/** Takes the commands' way through the store; the invariants watch it and the screen draws it. */
+/**
+ * Name of the instance that orders commands and applies them to the store. Invariant checkers and views
+ * observe it.
+ */
 export const serverInstance: InstanceName = 'server';
-/** Takes what the node's own user asks; where a protocol has none, its server does. */
+/**
+ * Name of the instance that handles the local user's requests. If a protocol has no client, its server
+ * handles them.
+ */
 export const clientInstance: InstanceName = 'client';
 
-/** What a failure detector indicates. */
+/** The output of a failure detector: it now suspects a node, or trusts it again. */
 export type Suspicion = { readonly type: 'suspect' | 'trust'; readonly node: NodeId };
 
-/** What an output of one instance is to the one that uses it: an event, to which the host adds the time. */
+/**
+ * A lower instance's output, converted to an event for the instance that uses it. The runtime adds the time.
+ */
 export type Indication =
   | Suspicion
   | { readonly type: 'indicated'; readonly from: InstanceName; readonly output: unknown };
 
-/** One Process of a protocol: where it runs, and what it stands on. */
+/** Describes one Process of a protocol: the nodes on which it runs and the instances on which it depends. */
 export type ProtocolInstance<State, Message, Options> = {
   readonly process: Process<State, Message, Options>;
-  /** On the nodes that serve (those that vote, or are to), or on each that takes part in the run. */
+  /**
+   * `servers` runs the instance on current and prospective voters. `all` runs it on every node in the run.
+   */
   readonly runsAt: 'servers' | 'all';
   /**
-   * The instances of the same node that it stands on, each with what its outputs are up here: `suspicions`, `indications`
-   * or the protocol's own reading. It hears what they indicate from its own `start` on.
+   * The local instances that this one depends on, each with a function that converts its outputs to events,
+   * such as `toSuspicion` or `toIndication`. This instance receives only outputs emitted after its own
+   * `start`.
    */
   readonly uses?: { readonly [below: InstanceName]: (output: unknown, from: InstanceName) => Indication };
 };
 
 /**
- * All Processes of a protocol by name. Two names are fixed; what these stand on goes by names of the protocol's own. A
- * broadcast needs no client: every node takes part, and what its user asks is for its own server.
+ * A protocol's Processes by name. The names `server` and `client` are fixed, and the protocol names any
+ * others. Broadcast protocols have no client, because each node's own server handles its user's requests.
  */
 export type ProtocolInstances<State, ClientState, Message, Options> = {
   readonly server: ProtocolInstance<State, Message, Options>;
@@ -37,23 +48,25 @@ export type ProtocolInstances<State, ClientState, Message, Options> = {
   readonly [name: InstanceName]: ProtocolInstance<unknown, Message, Options>;
 };
 
-/** Where each instance of a protocol runs, by its name. */
+/** Maps each instance name of a protocol to the nodes on which the instance runs. */
 export type InstancePlaces = {
   readonly [name: InstanceName]: Pick<ProtocolInstance<unknown, unknown, unknown>, 'runsAt'>;
 };
 
-/** Reads a failure detector's output: it becomes `suspect` or `trust` above. */
+/** Converts a failure detector's output to a `suspect` or `trust` event. */
 export function suspicions(output: unknown): Indication {
-  assert(isSuspicion(output), 'a failure detector indicates whom it suspects and whom it trusts');
+  assert(isSuspicion(output), 'a failure detector outputs only suspect or trust indications');
   return { type: output.type, node: output.node };
 }
 
-/** Hands an output on as it is, as `indicated`: a delivered broadcast. */
+/** Wraps an output, such as a delivered broadcast, in an `indicated` event without changing it. */
 export function indications(output: unknown, from: InstanceName): Indication {
   return { type: 'indicated', from, output };
 }
 
-/** The names of the instances that a node has, by whether it serves; in the order in which the protocol lists them. */
+/**
+ * Returns the names of the instances that run on a server node or a non-server node, in the protocol's order.
+ */
 export function instancesAt(
   { instances }: { readonly instances: InstancePlaces },
   serves: boolean,

@@ -2,10 +2,13 @@ import { assert } from './assert.js';
 import type { NodeId } from './ids.js';
 import type { Effect, ProcessEvent } from './process.js';
 
-/** A rule fell: which, where, and why in a sentence with the numbers in it. */
+/**
+ * An invariant violation: the invariant's name, the node at which it was found, and an explanation with
+ * concrete values.
+ */
 export type Violation = { readonly rule: string; readonly node: NodeId; readonly why: string };
 
-/** One rule by name, with the sentence a person reads. */
+/** An invariant's name and its human-readable description. */
 export type Rule = { readonly name: string; readonly sentence: string };
 
 export function rulesOf(sentences: { readonly [name: string]: string }): readonly Rule[] {
@@ -14,27 +17,34 @@ export function rulesOf(sentences: { readonly [name: string]: string }): readonl
 
 export function ruleNamed(rules: readonly Rule[], name: string): Rule {
   const found = rules.find((rule) => rule.name === name);
-  assert(found !== undefined, 'a rule is asked for by its name');
+  assert(found !== undefined, 'an invariant with the requested name exists');
   return found;
 }
 
-/** Watches every node of one run, in one place. Has a memory of its own; states are looked at, never kept or changed. */
+/**
+ * Checks invariants across all nodes of one run. It keeps its own history, and never retains or modifies a
+ * node's state.
+ */
 export interface InvariantChecker<State, Message> {
   readonly rules: readonly Rule[];
-  /** After each step. Answers with the first rule that fell, or null. */
+  /** Checks the invariants after a node's step. Returns the first violation, or null. */
   afterStep(
     node: NodeId,
     state: State,
     event: ProcessEvent<Message>,
     effects: readonly Effect<Message>[],
   ): Violation | null;
-  /** The node lost its memory and what it had not made durable. */
+  /** Records that a node has crashed and lost its memory and its incomplete writes. */
   afterCrash(node: NodeId): void;
-  /** The node lies from now on: its steps are no longer judged, and its word binds nobody. Absent where nobody may lie. */
+  /**
+   * Marks a node as Byzantine, so that its steps and messages are no longer checked. Absent if the protocol
+   * tolerates no Byzantine nodes.
+   */
   lies?(node: NodeId): void;
   /**
-   * Judges what must come true at some time: all faults have ended, nobody asks for anything more, and `remaining` are up
-   * and stay. Asked again and again: the first rule that has not come true yet, or null once all have. Changes nothing.
+   * Checks liveness properties once all faults and client requests have ended and the `remaining` nodes stay
+   * up. Returns the first property that is not yet satisfied, or null. It has no side effects and is called
+   * repeatedly.
    */
   atQuiescence?(remaining: readonly NodeId[]): Violation | null;
 }

@@ -1,13 +1,13 @@
 import * as v from 'valibot';
 
-/** A frame's body that is no message of its protocol. */
+/** Thrown when a frame's body is not a valid message of its protocol. */
 export class MessageError extends Error {
   override readonly name = 'MessageError';
 }
 
 /**
- * A reader of messages that are told apart by their `type`. It throws `MessageError` with the reason when what it is given
- * is none of them.
+ * Creates a parser that selects a schema by the message's `type`. The parser throws `MessageError` for
+ * invalid input.
  */
 export function messageParser<Message extends { readonly type: string }>(
   protocol: string,
@@ -18,7 +18,7 @@ export function messageParser<Message extends { readonly type: string }>(
     const type = typeof given === 'object' && given !== null && 'type' in given ? given.type : undefined;
     const schema = typeof type === 'string' && Object.hasOwn(known, type) ? known[type] : undefined;
     if (schema === undefined) {
-      throw new MessageError(`a message of ${protocol} has a type it knows, not ${String(type)}`);
+      throw new MessageError(`unknown ${protocol} message type: ${String(type)}`);
     }
     const parsed = v.safeParse(schema, given, { abortEarly: true });
     if (parsed.success) return parsed.output;

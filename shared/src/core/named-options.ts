@@ -1,9 +1,9 @@
 import { OptionsError } from './protocol.js';
 
-/** An option that is a whole number: what it is when nothing is said, and from where to where it goes. */
+/** The default value and inclusive range of an integer option. */
 export type NumberOption = { readonly byDefault: number; readonly min: number; readonly max: number };
 
-/** Options of what the protocol stands on: their own parser reads them. */
+/** A parser for the nested options of an underlying layer, such as a failure detector. */
 export type NestedOptions<Options> = (given: unknown) => Options;
 
 type Known = { readonly [name: string]: NumberOption | boolean | NestedOptions<unknown> };
@@ -15,7 +15,10 @@ type Parsed<Names extends Known> = {
       : number;
 };
 
-/** Checks what a user gave against the options there are, and fills in defaults. Throws `OptionsError` with what to do. */
+/**
+ * Validates user-supplied options against their specifications and fills in defaults. Throws `OptionsError`
+ * if one is invalid.
+ */
 export function parseNamed<const Names extends Known>(
   protocol: string,
   known: Names,

@@ -1,11 +1,11 @@
 import type { Index, NodeId, Reign } from './ids.js';
 
-/** Who leads, as one node sees it. */
+/** A node's role, its epoch and the node that it considers the leader. */
 export type Standing = Pick<Observation, 'role' | 'reign' | 'leader'>;
 
 /**
- * What any protocol shows of itself. The log's reigns are run-length coded (`[first index, reign]`, rising), so a log of
- * a million entries costs as little as its changes of reign.
+ * A protocol-independent summary of a Process's state, for display. `logEpochs` is run-length encoded as
+ * ascending `[first index, epoch]` pairs, so its size depends only on the number of epoch changes.
  */
 export type Observation = {
   readonly role: string;
@@ -17,38 +17,47 @@ export type Observation = {
   readonly appliedIndex: Index;
   readonly logReigns: readonly (readonly [Index, Reign])[];
   /**
-   * So many votes begin the reign: it has not begun at this node. Absent where a reign counts from the first who asks for it
-   * on, as Raft's term does.
+   * Number of votes needed to start the epoch. It is set only while the epoch has not started at this node,
+   * and never in protocols such as Raft, whose term starts with the first candidate.
    */
   readonly votesNeeded?: number;
-  /** A candidate's answers so far; absent when it isn't one. */
+  /** The vote responses that a candidate has received so far. Absent in other roles. */
   readonly votes?: { readonly [node: NodeId]: 'yes' | 'no' };
-  /** A leader's view of the others. */
+  /** The leader's record of each follower's replication progress. */
   readonly progress?: { readonly [node: NodeId]: { readonly match: Index; readonly next: Index } };
-  /** Who votes, where the protocol can change that; `incoming` as well while two configurations overlap. */
+  /**
+   * The current voters, if the protocol supports reconfiguration. During a joint configuration, `incoming`
+   * lists the new voters.
+   */
   readonly voters?: readonly NodeId[];
   readonly incoming?: readonly NodeId[];
-  /** They receive everything, and have no vote. */
+  /** Nodes that receive the log but do not vote. */
   readonly learners?: readonly NodeId[];
-  /** Sequence numbers that are agreed on one by one, where the protocol counts who agrees to each. */
+  /** The progress of individual sequence numbers, for protocols that count votes per sequence number. */
   readonly slots?: SlotsShown;
-  /** Behind the log, places where this node has accepted something that it does not know to be chosen: `[index, reign]`, rising; at most `slotsShownMax`. */
+  /**
+   * Slots beyond the end of the log in which this node has accepted a value not yet known to be chosen.
+   * Contains at most `maxObservedSlots` ascending `[index, epoch]` pairs.
+   */
   readonly accepted?: readonly (readonly [Index, Reign])[];
-  /** Absent where there are no leases. */
+  /** The node's lease status. Absent if leases are not in use. */
   readonly lease?: Lease;
-  /** What the inspector lists besides, under the paper's own names. */
+  /** Additional fields for the inspector, named as in the protocol's paper. */
   readonly detail: { readonly [name: string]: string | number | boolean | null };
 };
 
-/** In ms of the node's own clock, as its Process has them; in the lab's, as its host tells them. Null for none. */
+/**
+ * Lease expiry times in ms, or null for no lease. A Process reports them on the node's clock, and the runtime
+ * converts them to cluster time.
+ */
 export type Lease = {
-  /** Until when it answers reads alone. */
+  /** The time until which this node may serve reads without a quorum. */
   readonly heldUntilMs: number | null;
-  /** Until when it helps nobody else to lead. */
+  /** The time until which this node refuses to help elect another leader. */
   readonly grantedUntilMs: number | null;
 };
 
-/** The reign of an entry; 0 where nothing is known of it. */
+/** Returns the epoch of the log entry at `index`, or 0 if it is unknown. */
 export function reignAt({ logReigns }: Pick<Observation, 'logReigns'>, index: Index): Reign {
   let reign = 0;
   for (const [first, of] of logReigns) {
@@ -58,19 +67,20 @@ export function reignAt({ logReigns }: Pick<Observation, 'logReigns'>, index: In
   return reign;
 }
 
-/** Whether a node leads, as it sees it: whatever its protocol calls that, it names itself. */
+/** Returns whether a node considers itself the leader, regardless of the protocol's name for that role. */
 export function leads(node: NodeId, { leader }: Pick<Observation, 'leader'>): boolean {
   return leader === node;
 }
 
 /**
- * Who leads, by what the nodes that run show: whoever says so itself in the highest reign in force, or is named by others there while its own word of
- * it is still on its way. Null where another reign has begun and nobody leads it yet, though an older leader may not know.
+ * Returns the leader of the highest started epoch, based on the observations of the running nodes. This is
+ * the node that names itself in that epoch, or a node that others name and whose own observation is still
+ * from an older epoch. Returns null if the epoch has no leader yet.
  */
 export function leaderAmong(
   running: Iterable<readonly [NodeId, Pick<Observation, 'leader' | 'reign' | 'votesNeeded'>]>,
 ): NodeId | null {
-  // A node that asks for a reign that has not begun makes nobody stale.
+  // Ignore epochs that have been requested but not started, because they do not depose a leader.
   const settled = [...running].filter(([, { votesNeeded }]) => votesNeeded === undefined);
   const highest = Math.max(0, ...settled.map(([, { reign }]) => reign));
   const newest = settled.filter(([, { reign }]) => reign === highest);
@@ -80,19 +90,22 @@ export function leaderAmong(
   return newest.find(([, { leader }]) => leader !== null && older.includes(leader))?.[1].leader ?? null;
 }
 
-/** The longest text in `detail`: nobody reads an observation with a longer one. */
+/** Maximum length of a string in `Observation.detail`. Readers reject an observation with a longer one. */
 export const detailLengthMax = 4_096;
 
-/** Nodes as a text in `detail`, as many as fit: a room may have lost many, and peers can make names up. */
+/**
+ * Joins node ids for `Observation.detail`, omitting those that exceed `maxDetailLength`. The list can be long
+ * because many nodes may have left and peers can invent ids.
+ */
 export function namesShown(nodes: readonly NodeId[]): string {
   const text = nodes.join(' ');
   return text.length <= detailLengthMax ? text : text.slice(0, text.lastIndexOf(' ', detailLengthMax));
 }
 
-/** Of so many sequence numbers an observation tells how far each is. */
+/** Maximum number of sequence numbers whose progress an observation includes. */
 export const slotsShownMax = 16;
 
-/** How far the agreement on one sequence number is at a node, each phase after the one before. */
+/** The phases that a sequence number passes through at a node, in order. */
 export const slotPhases = [
   'batch-missing',
   'pre-prepared',
@@ -103,34 +116,43 @@ export const slotPhases = [
 ] as const;
 export type SlotPhase = (typeof slotPhases)[number];
 
-/** One sequence number at one node. `prepares` counts the pre-prepare; both counts may exceed the quorum. */
+/**
+ * The progress of one sequence number at one node. `prepares` includes the pre-prepare. Both counts may
+ * exceed the quorum.
+ */
 export type SlotShown = {
   readonly sequence: number;
   readonly phase: SlotPhase;
-  /** In which it was proposed, last. */
+  /** The epoch in which this sequence number was most recently proposed. */
   readonly reign: Reign;
   readonly prepares: number;
   readonly commits: number;
-  /** The first digits of its digest. */
+  /** A prefix of the proposal's digest. */
   readonly digest: string;
-  /** The null request, which fills a gap. */
+  /** True if the proposal is the null request, which fills a gap. */
   readonly isNull: boolean;
 };
 
-/** The sequence numbers of a node, from above its low watermark (its last stable checkpoint) up to its high one. */
+/**
+ * The progress of a node's sequence numbers between its low watermark (the last stable checkpoint, exclusive)
+ * and its high watermark.
+ */
 export type SlotsShown = {
   readonly low: number;
   readonly high: number;
   readonly executed: number;
-  /** The highest that was proposed here, as far as this node knows. */
+  /** The highest sequence number that this node knows to have been proposed. */
   readonly last: number;
-  /** So many agreeing replicas make a certificate. */
+  /** Number of matching replicas needed for a certificate. */
   readonly quorum: number;
-  /** The last that were executed, and the first that were not; at most `slotsShownMax`, by rising number. */
+  /**
+   * The most recently executed slots and the first unexecuted ones, in ascending order. Contains at most
+   * `maxObservedSlots`.
+   */
   readonly shown: readonly SlotShown[];
 };
 
-/** The part of an observation that a protocol without log and leader has nothing to say in: an empty log, nobody's reign. */
+/** Default `Observation` fields for a protocol that has no log and no leader. */
 export const noLog = {
   reign: 0,
   leader: null,

@@ -5,39 +5,41 @@ import type { Observation, Standing } from './observation.js';
 /** The slowest supported speed of a cluster, as a fraction of real time. */
 export const speedMin = 1 / 1000;
 
-/** One applied entry's answer from the store. */
+/** The store's result for one applied log entry. */
 export type Outcome = {
   readonly index: Index;
   readonly result: Uint8Array;
-  /** Clients whose watches have fired, and whom no answer tells so. */
+  /** Clients whose watches this entry has fired and who will not learn that from a reply. */
   readonly untold?: readonly NodeId[];
 };
 
 /**
- * What a client tells its user unasked: the watch that entry `watch` has set was fired by entry `index`; or the session has expired, and with
- * it all its watches and ephemeral entries.
+ * An unsolicited notification from a client to its user. `fired` means that entry `index` triggered the watch
+ * set by entry `watch`. `session-expired` means that the session has ended, along with its watches and
+ * ephemeral entries.
  */
 export type Notice =
   | { readonly kind: 'fired'; readonly watch: Index; readonly index: Index }
   | { readonly kind: 'session-expired' };
 
 /**
- * What an administrator asks of a protocol that can do it. `reconfigure` makes these nodes the voters, whoever votes now;
- * asking for what is so already, or is under way, is answered like the first time it was asked.
+ * An administrator's request to change the voters or the leader. `reconfigure` replaces the current voters
+ * with `voters`. Requests are idempotent: repeating one that is complete or in progress gives the same reply.
  */
 export type ControlAction =
   | { readonly kind: 'reconfigure'; readonly voters: readonly NodeId[] }
   | { readonly kind: 'transferLeadership'; readonly to: NodeId };
 
 /**
- * What happens to a Process. `now` is the node's own clock in ms: it may be skewed, drift and jump, and never goes back
- * within one life. Messages have been decoded, validated and authenticated by the host.
+ * An input to a Process. `now` is the node's own clock in ms. It may be skewed, drift or jump, but never
+ * decreases within an incarnation. The runtime has already decoded, validated and authenticated any message.
  */
 export type ProcessEvent<Message> =
   | { readonly type: 'start'; readonly now: number; readonly disk: DiskImage }
   /**
-   * `snapshot` is set when the message announced a snapshot that the host has received whole, with the digest of its bytes for
-   * a protocol that `provesSnapshots`. It is there for this step alone: the step installs it, or it is gone.
+   * A message has arrived. `snapshot` is set if the message accompanies a snapshot that the runtime has
+   * received in full, and includes its digest if the protocol has `provesSnapshots`. The snapshot is
+   * discarded unless this step installs it.
    */
   | {
       readonly type: 'deliver';
@@ -47,7 +49,10 @@ export type ProcessEvent<Message> =
       readonly snapshot?: { readonly digest?: string };
     }
   | { readonly type: 'timeout'; readonly now: number; readonly timer: string }
-  /** A local user's request to change (`propose`) or to look at (`read`) the store, or to broadcast (`propose`). */
+  /**
+   * A request from the local user. `propose` writes to the store or broadcasts a payload, and `read` queries
+   * the store.
+   */
   | {
       readonly type: 'propose';
       readonly now: number;
@@ -60,7 +65,10 @@ export type ProcessEvent<Message> =
       readonly request: RequestId;
       readonly operation: Uint8Array;
     }
-  /** The same for an administrator's request; answered by `reply` with no bytes once it is done, or by `refuse`. */
+  /**
+   * A request from an administrator. The Process responds with an empty `reply` when it is done, or with
+   * `refuse`.
+   */
   | {
       readonly type: 'control';
       readonly now: number;
@@ -69,7 +77,8 @@ export type ProcessEvent<Message> =
     }
   | { readonly type: 'persisted'; readonly now: number; readonly write: WriteId }
   /**
-   * The store has applied these entries of a `commit`, in order; `digest` is the store's after the last.
+   * The store has applied the entries of a `commit` effect, in order. `digest` is the store's digest after
+   * the last entry.
    */
   | {
       readonly type: 'executed';
@@ -78,7 +87,7 @@ export type ProcessEvent<Message> =
       readonly digest: string;
       readonly isTentative?: true;
     }
-  /** The answer to a `query`, read once the store had applied `index`. */
+  /** The result of a `query` effect, read when the store had applied entries up to `index`. */
   | {
       readonly type: 'queried';
       readonly now: number;
@@ -86,31 +95,41 @@ export type ProcessEvent<Message> =
       readonly index: Index;
       readonly result: Uint8Array;
     }
-  /** From an instance below, a failure detector: it has come to suspect a node, or to trust it again. */
+  /** The underlying failure detector now suspects a node, or trusts it again. */
   | { readonly type: 'suspect' | 'trust'; readonly now: number; readonly node: NodeId }
-  /** An output of an instance below: a delivered broadcast. */
+  /** An output of an underlying instance, such as a delivered broadcast. */
   | {
       readonly type: 'indicated';
       readonly now: number;
       readonly from: InstanceName;
       readonly output: unknown;
     }
-  /** `connectFailed`: a try to get the link that this instance asked for has failed; others follow while it wants it. */
+  /**
+   * A link's state has changed. `connectFailed` reports one failed attempt to open a requested link. Attempts
+   * continue until the request is withdrawn.
+   */
   | { readonly type: 'peerUp' | 'peerDown' | 'connectFailed'; readonly now: number; readonly peer: NodeId }
-  /** `digest` is that of the snapshot's bytes, for a protocol that `provesSnapshots`. */
+  /**
+   * A snapshot is now durable. `digest` is the hash of its bytes, and is set if the protocol has
+   * `provesSnapshots`.
+   */
   | {
       readonly type: 'snapshotTaken';
       readonly now: number;
       readonly index: Index;
       readonly digest?: string;
     }
-  /** The receiving host has all of it (`ok`), or the transfer was given up. */
+  /**
+   * A snapshot transfer has ended. `ok` is true if the receiver has all of it, and false if the transfer was
+   * abandoned.
+   */
   | { readonly type: 'snapshotSent'; readonly now: number; readonly to: NodeId; readonly ok: boolean }
   | { readonly type: 'snapshotInstalled'; readonly now: number; readonly index: Index }
   | { readonly type: 'snapshotRejected'; readonly now: number; readonly reason: string }
   /**
-   * The node's clock now runs at `speed` times real time, or is paused. Sent after `start` and on every change, but only to the server of
-   * a protocol whose safety depends on clocks (`Bears.clocks`). Other nodes may apply the same change earlier, later or never.
+   * The node's clock now runs at `speed` times real time, or is paused. Sent after `start` and on every
+   * change, but only to the server of a protocol whose safety depends on clocks (`FaultModel.clocks`). Other
+   * nodes may apply the same change earlier, later or never.
    */
   | {
       readonly type: 'speedChanged';
@@ -121,7 +140,10 @@ export type ProcessEvent<Message> =
   /** The node slept for `byMs`, or (0) it resumed or changed speed. Intervals measured across this event are unreliable, so a leader ends its lease. */
   | { readonly type: 'clockJumped'; readonly now: number; readonly byMs: number };
 
-/** Why a local user's request was not answered with a result. `unknown` outcomes may still take effect. */
+/**
+ * The reason why a local user's request failed. If its outcome is unknown, as after a timeout, the request
+ * may still take effect.
+ */
 export type RequestError =
   | 'timeout'
   | 'busy'
@@ -129,27 +151,27 @@ export type RequestError =
   | 'stopped'
   | 'too-large'
   | 'bad-command'
-  /** This protocol changes neither voters nor leader on request. */
+  /** The protocol does not support reconfiguration or leadership transfer. */
   | 'unsupported'
-  /** Another change of voters, or another transfer, has to end first. */
+  /** Another reconfiguration or leadership transfer is in progress. */
   | 'another-under-way'
-  /** No set of voters, or a leader who would have no vote. */
+  /** The set of voters is invalid, or the requested leader is not a voter. */
   | 'bad-voters'
-  /** A newcomer did not get the log in time; the voters are as they were. */
+  /** A new node did not catch up with the log in time. The voters are unchanged. */
   | 'not-caught-up'
-  /** The node that was to lead did not take over in time. */
+  /** The target of a leadership transfer did not take over in time. */
   | 'not-transferred';
 
 /**
- * What a Process asks of its host. Effects of one step are carried out in order. `send.after` names the `persist` whose
- * durability the message promises: the host holds the message until then, and drops it if the node crashes first.
+ * An action that a Process asks the runtime to perform. The effects of one step are performed in order. A
+ * `send` with `after` is held until that write is durable, and is dropped if the node crashes first.
  */
 export type Effect<Message> =
   | {
       readonly type: 'send';
       readonly to: NodeId;
       readonly message: Message;
-      /** The instance addressed at the other node; the sender's own name without it. */
+      /** The destination instance on the receiving node. Defaults to the sending instance's name. */
       readonly instance?: InstanceName;
       readonly after?: WriteId;
     }
@@ -157,8 +179,9 @@ export type Effect<Message> =
   | { readonly type: 'setTimer'; readonly timer: string; readonly afterMs: number }
   | { readonly type: 'cancelTimer'; readonly timer: string }
   /**
-   * Apply these to the store, in order; `command` null is an entry that changes nothing (a no-op, a configuration). What
-   * `isTentative` is carried out for the time being, behind all that is committed: the same follows for good, or a `rollback` does.
+   * Applies entries to the store, in order. A null `command` marks an entry that does not change the store,
+   * such as a no-op or a configuration. Tentative entries are executed on top of the committed state, and
+   * must later be committed or undone by `rollback`.
    */
   | {
       readonly type: 'commit';
@@ -169,9 +192,12 @@ export type Effect<Message> =
       }[];
       readonly isTentative?: true;
     }
-  /** Undo what was executed tentatively and not committed. */
+  /** Undoes all tentatively executed entries that have not been committed. */
   | { readonly type: 'rollback' }
-  /** Read the store once it has applied `atIndex`; answered by `queried`. Of what is tentative it shows nothing. */
+  /**
+   * Reads the store once it has applied `atIndex`, ignoring tentative entries. The result arrives in a
+   * `queried` event.
+   */
   | {
       readonly type: 'query';
       readonly query: number;
@@ -181,27 +207,41 @@ export type Effect<Message> =
   | { readonly type: 'reply'; readonly request: RequestId; readonly result: Uint8Array }
   | { readonly type: 'refuse'; readonly request: RequestId; readonly error: RequestError }
   | { readonly type: 'notify'; readonly notice: Notice }
-  /** An output for whoever stands on top: a delivered broadcast, a suspicion. The instances above say what it is to them. */
+  /** Emits an output, such as a delivered broadcast or a suspicion, to the instances that use this one. */
   | { readonly type: 'indicate'; readonly output: unknown }
-  /** Wants a link, until it says otherwise or ends: `peerUp` or `connectFailed` follows, or nothing when it is up already. */
+  /**
+   * Requests or releases a link. A request lasts until `disconnect` or until the instance stops. It is
+   * followed by `peerUp` or `connectFailed`, unless the link is already up.
+   */
   | { readonly type: 'connect' | 'disconnect'; readonly peer: NodeId }
-  /** Snapshot the store at the applied index, write it with `meta` and `ops` (compaction) in one atomic batch. */
+  /**
+   * Takes a snapshot of the store at the applied index, and writes it atomically with `meta` and the
+   * compaction `ops`.
+   */
   | {
       readonly type: 'takeSnapshot';
       readonly index: Index;
       readonly meta: unknown;
       readonly ops: readonly DiskOp[];
     }
-  /** Send the newest snapshot in chunks; `message` announces it and is delivered at the other end once all is there. */
+  /**
+   * Sends the latest snapshot in chunks. The receiving Process gets `message` once all chunks have arrived.
+   */
   | { readonly type: 'sendSnapshot'; readonly to: NodeId; readonly message: Message }
-  /** Make the snapshot that came with this step's `deliver` the store's state; write it with `meta` and `ops` in one atomic batch. */
+  /**
+   * Replaces the store's state with the snapshot from this step's `deliver` event, and writes it atomically
+   * with `meta` and `ops`.
+   */
   | {
       readonly type: 'installSnapshot';
       readonly index: Index;
       readonly meta: unknown;
       readonly ops: readonly DiskOp[];
     }
-  /** An explanation for the trace. `code` is kebab-case; the views hold its sentence in each language. */
+  /**
+   * Adds an explanatory note to the trace. `code` is a kebab-case key that the views translate into a
+   * sentence.
+   */
   | {
       readonly type: 'note';
       readonly code: string;
@@ -209,8 +249,8 @@ export type Effect<Message> =
     };
 
 /**
- * What a Process is told once, when its instance is made. `voters` are those that the run begins with: a server that is not
- * among them waits until it is made one. `seed` starts its random generator.
+ * The parameters with which a Process is created. `voters` is the run's initial configuration, and a server
+ * outside it waits until it is added. `seed` seeds the Process's random generator.
  */
 export type ProcessInit<Options> = {
   readonly self: NodeId;
@@ -221,15 +261,18 @@ export type ProcessInit<Options> = {
 };
 
 /**
- * A sans-IO state machine. `step` changes `state` in place and answers with effects; equal states and events give equal
- * effects, to the byte. `state` is plain data (numbers, strings, booleans, null, Uint8Array, arrays and objects of them),
- * so that state plus later events is a recording that can be run again.
+ * A deterministic state machine that performs no I/O. `step` updates `state` in place and returns effects.
+ * The same state and event always give identical effects. `state` must be plain data (numbers, strings,
+ * booleans, null, `Uint8Array`, arrays and objects), so that it can be serialised and replayed.
  */
 export interface Process<State, Message, Options> {
   create(init: ProcessInit<Options>): State;
   step(state: State, event: ProcessEvent<Message>): Effect<Message>[];
-  /** What the screen shows of this state. */
+  /** Returns a summary of the state for display. */
   observe(state: State): Observation;
-  /** What `observe` says of who leads, for those who ask after every step: only where `observe` takes long. */
+  /**
+   * Returns only the leadership fields of `observe`, for callers that poll after every step. Implement it if
+   * `observe` is expensive.
+   */
   standing?(state: State): Standing;
 }

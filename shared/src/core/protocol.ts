@@ -22,155 +22,201 @@ export const protocolNames = [
 export type ProtocolName = (typeof protocolNames)[number];
 
 /**
- * What a protocol is for, and so what its users ask and get. `log`: commands in one order into a store; `propose` and `read`
- * are answered with the store's results. `broadcast`: `propose` gives every node of the run this payload; the `reply`, the
- * broadcast's id (`shared/src/broadcast/common/accepted.ts`), says that the own node has taken it on, and each node that gets it
- * `indicate`s a `Delivery`. There is no store to `read`: `unsupported`. `decision`: of all payloads that are `propose`d in a run one is
- * chosen, once and for all; the `reply` tells which (`shared/src/consensus/paxos/value.ts`), and each node `indicate`s it as the one
- * `Delivery` of the run. No store here either.
+ * The service that a protocol provides.
+ *
+ * - `log`: applies commands to a store in a total order. `propose` and `read` return the store's results.
+ * - `broadcast`: `propose` sends a payload to every node of the run. The `reply` contains the broadcast's id
+ *   (`shared/src/broadcast/common/accepted.ts`) and means that the local node has accepted it. Each receiver
+ *   emits a `Delivery`.
+ * - `decision`: chooses exactly one of the payloads proposed in a run. The `reply` contains the chosen value
+ *   (`shared/src/consensus/paxos/value.ts`), and each node emits it as its only `Delivery`.
+ *
+ * Only `log` protocols have a store. The others refuse `read` with `unsupported`.
  */
 export type ProtocolKind = 'log' | 'broadcast' | 'decision';
 
-/** What the screen and the trace show of a message. */
+/** A summary of a message, for the trace and the views. */
 export type MessageInfo = {
-  /** The message's type as the paper names it: `AppendEntries`. */
+  /** The message type as named in the paper, such as `AppendEntries`. */
   readonly kind: string;
   readonly reign: Reign;
-  /** How many log entries it carries; 0 draws it hollow. */
+  /** Number of log entries in the message. A message with none is drawn hollow. */
   readonly entries: number;
-  /** What it answers, where it is an answer. */
+  /** Whether a response is positive or negative. Absent for requests. */
   readonly answer?: 'yes' | 'no';
-  /** A few fields for the log lines, under the paper's names. */
+  /** Selected fields for the message log, named as in the paper. */
   readonly summary: { readonly [name: string]: string | number | boolean | null };
 };
 
-/** What a new run can begin with, of what one node's disk held of an older one, and what may be missing in it. */
+/**
+ * The initial state for a new run, recovered from one node's disk of an earlier run, and how far that disk's
+ * log reaches.
+ */
 export type Salvaged = {
-  /** For the disk of the new run's only voter, beside the store's snapshot, which stays as it is. */
+  /** The disk contents for the new run's only voter. The store's snapshot is carried over unchanged. */
   readonly image: DiskImage;
   readonly lastIndex: Index;
   readonly lastReign: Reign;
-  /** Up to here it was committed for certain; what lies behind may have been, or not. */
+  /** The highest index known to be committed. Later entries may or may not have been committed. */
   readonly committedIndex: Index;
 };
 
-/** What a protocol's safety assumes of clocks. */
+/** The assumptions about clocks on which a protocol's safety depends. */
 export type ClockBound = {
-  /** By how much the rates of two nodes' clocks may differ. */
+  /** Maximum difference between the rates of two nodes' clocks, in per cent. */
   readonly driftPercent: number;
-  /** Whether a node's clock may move forward at once, without the node being told. */
+  /** Whether a clock may jump forward without its node being notified. */
   readonly jumps: boolean;
 };
 
-/** What a protocol assumes of links, so that a quorum that has all of its own goes on. */
+/** The assumptions about links under which a connected quorum makes progress. */
 export type LinkBound = {
-  /** The longest round trip that its timeouts allow for, ms. */
+  /** Maximum round-trip time that the protocol's timeouts allow for, in ms. */
   readonly roundTripMs: number;
-  /** How often a node tells another something though nothing has happened: a heartbeat, ms. */
+  /** Interval between the messages that an idle node sends, such as heartbeats, in ms. */
   readonly heartbeatMs: number;
-  /** Whether it goes on when some links to the other nodes are cut, or one direction of them; false: all must be, or none. */
+  /**
+   * Whether the protocol makes progress when a node loses only some of its links, or only one direction of
+   * them. If false, each node must be either fully connected or isolated.
+   */
   readonly halfLinks: boolean;
 };
 
-/** What a protocol signs, and what follows from it. */
+/** Describes the signed statements in a protocol's messages, so that the runtime can sign and verify them. */
 export interface SignedStatements<Message, Options> {
-  /** The signed statements inside a message, outermost first. */
+  /** Returns the signed statements inside a message, outermost first. */
   partsOf(message: Message): readonly Signed<unknown>[];
-  /** How many of them the largest message of an honest node holds: the host checks none of one with more. */
+  /**
+   * Returns the maximum number of statements in a correct node's message. The runtime does not verify a
+   * message with more.
+   */
   partsMax?(voters: number, options: Options): number;
   /**
-   * What one of its statements excludes, `body` unchecked: null for one that excludes nothing, or is none of its own. Two that say
-   * something else in one slot prove to anybody that their signer lies.
+   * Returns the claim that a statement makes, or null if it makes none or belongs to another protocol. `body`
+   * has not been validated. Two different claims for one slot prove that their signer has equivocated.
    */
   exclusive?(statement: Signed<unknown>, voters: readonly NodeId[]): Exclusive | null;
   /**
-   * Whether it proves to others what a snapshot holds: the host then tells the digest of each snapshot's bytes. Equal
-   * stores make equal bytes.
+   * Whether the protocol proves a snapshot's contents to other nodes. If so, the runtime reports the digest
+   * of each snapshot. Equal stores serialise to equal bytes.
    */
   readonly provesSnapshots?: boolean;
 }
 
-/** What a run may suffer while it stays right and goes on, and how the simulator tries that. */
+/**
+ * The faults under which a protocol stays safe and live, and the options with which the simulator tests it.
+ */
 export interface Bears<Options> {
-  /** How many of so many voters may be gone for good; a minority of them without it. */
+  /** Returns how many voters may crash permanently. Defaults to a minority. */
   crashes?(voters: number, options: Options): number;
-  /** How many of so many voters may lie; none without it. */
+  /** Returns how many voters may be Byzantine. Defaults to none. */
   liars?(voters: number, options: Options): number;
-  /** What must be true of clocks under these options for reads to be linearizable; null, or absent, for nothing. */
+  /**
+   * Returns the clock assumptions that linearizable reads need under these options, or null if there are
+   * none.
+   */
   clocks?(options: Options): ClockBound | null;
-  /** What a quorum needs of links under these options to go on; nothing but to be within reach for what it does not name. */
+  /**
+   * Returns the link assumptions that liveness needs under these options. An omitted field imposes no
+   * requirement.
+   */
   links?(options: Options): Partial<LinkBound>;
-  /** Options for a seed of the simulator: small batches and windows, frequent snapshots, so that rare paths are walked. */
+  /**
+   * Samples random options for a simulation. Small batches, small windows and frequent snapshots exercise
+   * rare code paths.
+   */
   drawOptions(random: RandomState): Options;
 }
 
-/** What shows that a rule is broken. */
+/** A protocol's invariants and the hooks that detect their violation. */
 export interface Rules<State, Message, Options> {
   createChecker(voters: readonly NodeId[], options: Options): InvariantChecker<State, Message>;
-  /** Whether a server would answer reads alone at `now` of its clock: while one may, nobody newer leads. Absent where there are no leases. */
+  /**
+   * Returns whether a server holds a read lease at time `now` on its own clock. No newer leader may exist
+   * while it does. Absent if the protocol has no leases.
+   */
   holdsLease?(state: State, now: number): boolean;
-  /** Those that nodes' reports, the trace's proofs, can show to be broken; none without it. */
+  /** Returns the invariants that can be checked from nodes' traces alone. Defaults to none. */
   ofReports?(options: Options): readonly ReportRule[];
-  /** Codes of its notes that, held together over several nodes, can prove a broken rule: the trace never leaves them out. */
+  /**
+   * Codes of the notes that can prove a violation when compared across nodes. The trace never drops these
+   * notes.
+   */
   readonly provingNotes?: readonly string[];
   /**
-   * For messages that nobody signs: what the sender says to `self` in them and may say to nobody otherwise. What two receivers were
-   * told can be held side by side, and be proved by nobody.
+   * Returns the claims that the sender of an unsigned message makes to `self`. Receivers can compare their
+   * claims to detect equivocation, but cannot prove it.
    */
   sayings?(message: Message, self: NodeId): readonly SayingLater[];
 }
 
 /**
- * All that the rest of the code knows of a protocol. The registry lists these; host, simulator, room and views read them
- * and know nothing more.
+ * The interface between a protocol and the rest of the system. The runtime, simulator, room and views use
+ * protocols only through it. The registry lists the implementations.
  */
 export interface Protocol<State, ClientState, Message, Options> {
   readonly name: ProtocolName;
   readonly kind: ProtocolKind;
-  /** Its Processes: the server, the client, and what they stand on. All speak the protocol's one union of messages. */
+  /**
+   * The protocol's Processes: the server, the client and any that they depend on. They share one message
+   * union.
+   */
   readonly instances: ProtocolInstances<State, ClientState, Message, Options>;
   readonly voters: {
     readonly min: number;
     readonly max: number;
-    /** Whether its client Process takes `control` requests: voters and leader can be changed while it runs. */
+    /** Whether the client accepts `control` requests, which change the voters or the leader during a run. */
     readonly canChange: boolean;
     /**
-     * Whether any server answers reads under these options: they may be old then, and each client's never go back. Whoever takes part without a vote
-     * can have a server for that, an observer.
+     * Returns whether every server serves reads under these options, so that non-voting nodes can run an
+     * observer. Such reads may be stale, but are monotonic for each client.
      */
     observe?(options: Options): boolean;
-    /** Who asks in this message for other voters, or another leader; null where nobody does. Only an administrator may. */
+    /**
+     * Returns the node that requests a change of voters or leader in this message, or null if there is no
+     * such request. Only administrators may request one.
+     */
     changeAskedBy?(message: Message): NodeId | null;
   };
-  /** Checks what a user gave and fills in defaults; throws `OptionsError` with what to do. */
+  /** Validates user-supplied options and fills in defaults. Throws `OptionsError` if one is invalid. */
   parseOptions(given: unknown): Options;
-  /** Checks a decoded frame's body; throws with the reason when it is no message of this protocol for that instance. */
+  /** Validates a decoded frame body. Throws if it is not a valid message for the instance `to`. */
   parseMessage(body: unknown, to: InstanceName): Message;
   /**
    * Returns who may send this message. The runtime drops it if it comes from anyone else, so no Process sees it. Look the answer up in a
    * `Senders` table, which has to list every message type.
    */
   senderOf(message: Message, options: Options): Sender;
-  /** Statements that convince third parties; absent where nothing is signed. */
+  /** Describes the protocol's signed statements. Absent if the protocol signs nothing. */
   readonly signed?: SignedStatements<Message, Options>;
   describe(message: Message): MessageInfo;
-  /** Reads a write of its server, so that people see words before they are decided. Null for what writes no command; absent where nobody reads it. */
+  /**
+   * Returns the command that a server's disk write stores, or null if it stores none. Views use it to show
+   * uncommitted commands. Optional.
+   */
   entryIn?(write: DiskOp): WrittenEntry | null;
-  /** The same where a leader is not believed: reads what this node has accepted of one, which may have told others something else. */
+  /**
+   * Returns the proposals that a server's disk writes accept. It replaces `entryIn` for protocols whose
+   * leader may equivocate.
+   */
   proposalsIn?(writes: readonly DiskOp[]): readonly Proposal[];
   /**
-   * UNSAFE, for when a quorum has gone for good: makes of what `self` kept of an older run what a new run of which it is the
-   * only voter begins with. What was committed and never reached this node is lost, and what was not may become so. Of
-   * several survivors take the one with the highest lastReign, then lastIndex. Absent where a protocol can't.
+   * UNSAFE: converts the disk of `self` into the initial disk of a new run in which it is the only voter. Use
+   * it only when a quorum is permanently lost. Committed entries that never reached this node are lost, and
+   * uncommitted entries may become committed. Among several survivors, choose the highest `lastEpoch`, then
+   * `lastIndex`. Absent if unsupported.
    */
   salvage?(image: DiskImage, self: NodeId): Salvaged;
-  /** How its messages are made lies. Absent where nobody has said. */
+  /** Mutates this protocol's messages for a Byzantine node. Absent if the protocol defines no mutations. */
   readonly forgery?: Forgery<Message>;
   readonly bears: Bears<Options>;
   readonly rules: Rules<State, Message, Options>;
 }
 
-/** What pages ask of a protocol. It is apart from what runs it, so that a page need not load that. */
+/**
+ * The part of a protocol that pages need. It is separate so that a page does not have to load the
+ * implementation.
+ */
 export type ProtocolFacts<Message, Options> = Pick<
   Protocol<unknown, unknown, Message, Options>,
   'name' | 'kind' | 'voters' | 'parseOptions'
@@ -182,13 +228,15 @@ export type ProtocolFacts<Message, Options> = Pick<
   readonly rules: Pick<Rules<unknown, Message, Options>, 'ofReports' | 'sayings'>;
 };
 
-/** Facts whose types the holder does not know. */
+/** A `ProtocolManifest` with its type parameters erased. */
 export type AnyFacts = ProtocolFacts<unknown, unknown>;
 
-/** A protocol whose types the holder does not know. Methods are bivariant, so every Protocol is one. */
+/**
+ * A `Protocol` with its type parameters erased. Methods are bivariant, so every protocol is assignable to it.
+ */
 export type AnyProtocol = Protocol<unknown, unknown, unknown, unknown>;
 
-/** Options that can't be used. The message says which and what to give instead. */
+/** Thrown for invalid protocol options. The message names the option and its valid values. */
 export class OptionsError extends Error {
   override readonly name = 'OptionsError';
 }

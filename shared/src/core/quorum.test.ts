@@ -3,26 +3,26 @@ import { describe, expect, it } from 'vitest';
 import { byzantineQuorum, crashesTolerated, liarsTolerated, majority, reachedBy } from './quorum.js';
 
 describe('quorum arithmetic', () => {
-  it('takes the smallest groups of which any two share a node', () => {
+  it('defines a majority as the smallest size at which any two groups intersect', () => {
     for (let n = 1; n <= 20; n++) {
       expect(2 * majority(n)).toBeGreaterThan(n);
       expect(2 * (majority(n) - 1)).toBeLessThanOrEqual(n);
     }
   });
 
-  it('leaves a majority after as many crashes as are tolerated, and none after one more', () => {
+  it('leaves a majority after the tolerated number of crashes, but not after one more', () => {
     for (let n = 1; n <= 20; n++) {
       expect(n - crashesTolerated(n)).toBeGreaterThanOrEqual(majority(n));
       expect(n - crashesTolerated(n) - 1).toBeLessThan(majority(n));
     }
   });
 
-  it('tolerates f liars of 3f + 1, and no more of up to two more', () => {
+  it('tolerates f Byzantine nodes in clusters of 3f + 1 to 3f + 3', () => {
     expect([1, 3, 4, 6, 7, 10].map(liarsTolerated)).toEqual([0, 0, 1, 1, 2, 3]);
     for (let f = 0; f <= 6; f++) expect(byzantineQuorum(3 * f + 1)).toBe(2 * f + 1);
   });
 
-  it('takes the smallest groups of which any two share an honest node, and which the honest alone can make', () => {
+  it('picks the smallest Byzantine quorum that intersects in a correct node and that correct nodes can form', () => {
     for (let n = 1; n <= 20; n++) {
       const liars = liarsTolerated(n);
       const shared = (group: number): number => 2 * group - n;
@@ -32,7 +32,7 @@ describe('quorum arithmetic', () => {
     }
   });
 
-  it('finds the largest value that so many reach', () => {
+  it('returns the k-th largest value, or 0 if k is out of range', () => {
     expect(reachedBy([5, 1, 3], 1)).toBe(5);
     expect(reachedBy([5, 1, 3], 2)).toBe(3);
     expect(reachedBy([5, 1, 3], 3)).toBe(1);
@@ -40,7 +40,7 @@ describe('quorum arithmetic', () => {
     expect(reachedBy([5], 0)).toBe(0);
   });
 
-  it('agrees with counting, for any values', () => {
+  it('returns the largest value that at least k values reach, for arbitrary inputs', () => {
     fc.assert(
       fc.property(
         fc.array(fc.nat(9), { minLength: 1, maxLength: 9 }),

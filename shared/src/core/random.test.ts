@@ -12,19 +12,19 @@ describe('the seeded random generator', () => {
     expect(draw(7, 'disk')).toEqual(draw(7, 'disk'));
   });
 
-  it('gives other sequences for another seed, and for another label of the same seed', () => {
+  it('gives a different sequence for a different seed or label', () => {
     expect(draw(7, 'disk')).not.toEqual(draw(8, 'disk'));
     expect(draw(7, 'disk')).not.toEqual(draw(7, 'network'));
   });
 
-  it('goes on from a copy of its state as the original does', () => {
+  it('continues the same sequence from a copy of its state', () => {
     const state = seedRandom(1);
     nextUint32(state);
     const copy = { ...state };
     expect(nextUint32(copy)).toBe(nextUint32(state));
   });
 
-  it('stays within the bounds asked for', () => {
+  it('stays within the requested bounds', () => {
     fc.assert(
       fc.property(fc.integer(), fc.integer({ min: -50, max: 50 }), fc.nat(50), (seed, min, span) => {
         const state = seedRandom(seed);
@@ -36,7 +36,7 @@ describe('the seeded random generator', () => {
     );
   });
 
-  it('hits every value of a small range about equally often', () => {
+  it('returns every value of a small range about equally often', () => {
     const state = seedRandom(42);
     const counts = [0, 0, 0, 0];
     for (let i = 0; i < 40_000; i++) {
@@ -46,7 +46,7 @@ describe('the seeded random generator', () => {
     for (const count of counts) expect(Math.abs(count - 10_000)).toBeLessThan(500);
   });
 
-  it('draws of all orders of magnitude alike, both ends among them', () => {
+  it('samples all orders of magnitude about equally, including both endpoints', () => {
     const state = seedRandom(7);
     const drawn = Array.from({ length: 2_000 }, () => nextMagnitude(state, 0, 1_000));
     expect([Math.min(...drawn), Math.max(...drawn)]).toEqual([0, 1_000]);
@@ -55,7 +55,7 @@ describe('the seeded random generator', () => {
     expect(nextMagnitude(state, 5, 5)).toBe(5);
   });
 
-  it('never lets a chance of 0 happen, and always one of 1', () => {
+  it('never returns true for probability 0, and always for probability 1', () => {
     const state = seedRandom(3);
     for (let i = 0; i < 1_000; i++) {
       expect(nextChance(state, 0)).toBe(false);
@@ -63,7 +63,7 @@ describe('the seeded random generator', () => {
     }
   });
 
-  it('picks one of the items, and refuses to pick from none', () => {
+  it('picks one of the items, and throws for an empty list', () => {
     const state = seedRandom(3);
     expect(['a', 'b']).toContain(pick(state, ['a', 'b']));
     expect(() => pick(state, [])).toThrow(RangeError);

@@ -1,7 +1,10 @@
-/** Plain state of an sfc32 generator (Chris Doty-Humphrey, PractRand); serialisable, so a recording can be run again. */
+/**
+ * The state of an sfc32 random generator (Chris Doty-Humphrey, PractRand). It is plain data, so it can be
+ * serialised and replayed.
+ */
 export type RandomState = { a: number; b: number; c: number; counter: number };
 
-/** A generator from any 32-bit seed and a label that splits it by purpose: equal inputs, equal sequence. */
+/** Creates a generator from a 32-bit seed. Different labels give independent sequences for the same seed. */
 export function seedRandom(seed: number, label = ''): RandomState {
   let hash = 0x811c9dc5;
   for (let i = 0; i < label.length; i++) hash = Math.imul(hash ^ label.charCodeAt(i), 0x01000193);
@@ -10,7 +13,7 @@ export function seedRandom(seed: number, label = ''): RandomState {
   return state;
 }
 
-/** The next integer in [0, 2^32). Changes `state`. */
+/** Returns a random integer in [0, 2^32) and advances `state`. */
 export function nextUint32(state: RandomState): number {
   const sum = (((state.a + state.b) | 0) + state.counter) | 0;
   state.counter = (state.counter + 1) | 0;
@@ -21,19 +24,19 @@ export function nextUint32(state: RandomState): number {
   return sum >>> 0;
 }
 
-/** The next number in [0, 1). Changes `state`. */
+/** Returns a random number in [0, 1) and advances `state`. */
 export function nextFloat(state: RandomState): number {
   return nextUint32(state) / 0x100000000;
 }
 
-/** The next integer in [min, max], both included. Changes `state`. */
+/** Returns a random integer in the inclusive range [min, max] and advances `state`. */
 export function nextInt(state: RandomState, min: number, max: number): number {
   return min + Math.floor(nextFloat(state) * (max - min + 1));
 }
 
 /**
- * The next integer in [min, max], of all orders of magnitude alike, and often one of the ends: what a range of options allows is
- * tried as a whole. Changes `state`.
+ * Returns a roughly log-uniform integer in [min, max] and advances `state`. One time in ten it returns an
+ * endpoint, so that tests cover an option's whole range.
  */
 export function nextMagnitude(state: RandomState, min: number, max: number): number {
   if (nextChance(state, 0.1)) return pick(state, [min, max]);
@@ -44,19 +47,19 @@ export function nextMagnitude(state: RandomState, min: number, max: number): num
   return nextInt(state, from, Math.min(max, 2 * from - 1));
 }
 
-/** True with probability `chance`. Changes `state`. */
+/** Returns true with probability `chance` and advances `state`. */
 export function nextChance(state: RandomState, chance: number): boolean {
   return nextFloat(state) < chance;
 }
 
-/** One of `items`, which must not be empty. Changes `state`. */
+/** Returns a random element of `items`, which must not be empty, and advances `state`. */
 export function pick<T>(state: RandomState, items: readonly T[]): T {
   const item = items[nextInt(state, 0, items.length - 1)];
   if (item === undefined) throw new RangeError('pick needs at least one item');
   return item;
 }
 
-/** The same items in an order of its own. */
+/** Returns a shuffled copy of `items` and advances `state`. */
 export function shuffled<Item>(state: RandomState, items: readonly Item[]): Item[] {
   const left = [...items];
   return items.flatMap(() => left.splice(nextInt(state, 0, left.length - 1), 1));

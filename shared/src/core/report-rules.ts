@@ -1,14 +1,22 @@
 import type { Rule } from './invariants.js';
 
 /**
- * How what nodes report of themselves can show that a rule is broken. `leads`: whoever has this role in a reign leads it, and
- * one node alone does; `seconds` is the note of who leads itself and was told of another (`from`, `term`). `votes`: by this
- * note a node votes for `to` in `term`, once a life. `applied`: the store's digest after an index is the same everywhere.
- * `in-order`: within a life entries are applied one after the other. `reign-rises`: within a life. `delivered-once`: within a
- * life. `same-content`: a broadcast has one content. `fifo`: within a life, the broadcasts of an origin's incarnation. `prepared`: of
- * the places that nodes show, each has one batch with a quorum's prepares in a reign; what went by between two looks is not seen.
- * `fresh-reads`: by this note a leader has answered a read alone (`index`, `client`); nobody had applied more before it.
- * `one-value`: all nodes that tell this note tell the same `by` and `digest` in it, of each `subject` (a field of the note), or of the whole run for null.
+ * Specifies how an invariant is checked against nodes' traces.
+ *
+ * - `leads`: at most one node has `role` in each epoch. `rivalNote` is the note (with `from` and `term`) that
+ *   a leader emits when it learns of a second leader.
+ * - `votes`: within an incarnation, a node votes once per term. `note` has the fields `to` and `term`.
+ * - `applied`: all stores have the same digest after the same index.
+ * - `in-order`: within an incarnation, entries are applied consecutively.
+ * - `epoch-monotonic`: within an incarnation, the epoch never decreases.
+ * - `delivered-once`: within an incarnation, a broadcast is delivered at most once.
+ * - `same-content`: all deliveries of a broadcast have the same payload.
+ * - `fifo`: within an incarnation, broadcasts from one incarnation of an origin are delivered in order.
+ * - `prepared`: at most one batch is prepared per slot and epoch. Only observed slots are checked.
+ * - `fresh-reads`: when a leader serves a local read (`note`, with `index` and `client`), no node has applied
+ *   a later index.
+ * - `one-value`: all nodes that emit `note` give the same `by` and `digest` for each value of the field
+ *   `subject`, or for the whole run if `subject` is null.
  */
 export type ReportKind =
   | { readonly kind: 'leads'; readonly role: string; readonly seconds?: string }
@@ -25,5 +33,8 @@ export type ReportKind =
         | 'prepared';
     };
 
-/** A rule that reports alone can show to be broken. They can't prove that it holds: only that nobody has told otherwise. */
+/**
+ * An invariant that is checked from nodes' traces. Traces can show that it is violated, but cannot prove that
+ * it holds.
+ */
 export type ReportRule = Rule & ReportKind;

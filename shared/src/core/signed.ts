@@ -1,14 +1,17 @@
 import type { InstanceName, NodeId } from './ids.js';
 
 /**
- * A statement that must convince third parties, whoever passes it on. A Process makes it with `signature: null`; the host
- * signs it on the way out, over room, run, `instance`, `statement` (the type's name) and `body`, and has checked that the
- * signature is the signer's, nested ones included, before `deliver`. Whose statement a message may carry is for the
- * protocol to check: a relayed one is not its sender's.
+ * A signed statement that any node can verify, even when it is relayed. A Process creates it with `signature:
+ * null`. The sending runtime signs the room, run, `instance`, `statement` (the type name) and `body`. The
+ * receiving runtime verifies all signatures, including nested ones, before `deliver`. The signer may differ
+ * from the sender, so the protocol must check that the signer is the expected one.
  */
 export type Signed<Body> = {
   readonly signer: NodeId;
-  /** Which of the signer's Processes made it: what a client says is no word of the server beside it. */
+  /**
+   * The signer's Process that made the statement. It prevents a client's statement from passing as that of
+   * the server on the same node.
+   */
   readonly instance: InstanceName;
   readonly statement: string;
   readonly body: Body;

@@ -2,17 +2,23 @@ import type { DiskOp } from './disk.js';
 import type { WriteId } from './ids.js';
 import type { Effect } from './process.js';
 
-/** One step of a Process under way: the state it changes, when it happens on the node's clock, and the effects so far. */
+/**
+ * The context of one step of a Process: its mutable state, the time on the node's clock and the effects
+ * emitted so far.
+ */
 export type StepOf<State, Message> = {
   readonly state: State;
   readonly now: number;
   readonly effects: Effect<Message>[];
 };
 
-/** One that may write: `ops` are the operations of its write, once it has one. All of a step goes to disk in one atomic batch. */
+/**
+ * The context of a step that may write to disk. `ops` collects the step's operations into one atomic write,
+ * and is null until the first one.
+ */
 export type WritingStepOf<State, Message> = StepOf<State, Message> & { ops: DiskOp[] | null };
 
-/** Says what has just happened, and why, for whoever watches. */
+/** Adds a note to the trace that explains what the Process has just done. */
 export function note<Message>(
   step: { readonly effects: Effect<Message>[] },
   code: string,
@@ -21,7 +27,7 @@ export function note<Message>(
   step.effects.push({ type: 'note', code, data });
 }
 
-/** Adds to this step's write, which the first operation begins. Answers with its id. */
+/** Adds a disk operation to this step's write, starting the write if necessary. Returns the write's id. */
 export function record<Message>(
   step: WritingStepOf<{ readonly durability: { lastWrite: WriteId } }, Message>,
   op: DiskOp,

@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TimerQueue } from './timer-queue.js';
 
-/** Takes out everything that is due by then, in order. */
+/** Runs all callbacks that are due by `nowMs`, in order. */
 function runDue(queue: TimerQueue, nowMs: number): void {
   for (let callback = queue.takeDue(nowMs); callback !== undefined; callback = queue.takeDue(nowMs))
     callback();
 }
 
-describe('the timer queue', () => {
-  it('gives out callbacks by due time, whatever the order they came in', () => {
+describe('TimerQueue', () => {
+  it('returns callbacks by due time, regardless of insertion order', () => {
     const queue = new TimerQueue();
     const ran: string[] = [];
     queue.add(30, () => ran.push('late'));
@@ -19,7 +19,7 @@ describe('the timer queue', () => {
     expect(ran).toEqual(['early', 'middle', 'late']);
   });
 
-  it('gives out callbacks that are due at the same time in the order in which they were added', () => {
+  it('returns callbacks with the same due time in insertion order', () => {
     const queue = new TimerQueue();
     const ran: number[] = [];
     for (let i = 0; i < 20; i++) queue.add(5, () => ran.push(i));
@@ -27,7 +27,7 @@ describe('the timer queue', () => {
     expect(ran).toEqual(Array.from({ length: 20 }, (_, i) => i));
   });
 
-  it('keeps what is not due yet, and says when it will be', () => {
+  it('keeps a callback until it is due, and reports its due time', () => {
     const queue = new TimerQueue();
     queue.add(5, () => undefined);
     expect(queue.takeDue(4.999)).toBeUndefined();
@@ -36,7 +36,7 @@ describe('the timer queue', () => {
     expect(queue.firstDueMs).toBeUndefined();
   });
 
-  it('forgets a callback that was taken out, and taking it out again is harmless', () => {
+  it('removes a cancelled callback and ignores a second cancellation', () => {
     const queue = new TimerQueue();
     const ran: string[] = [];
     const remove = queue.add(1, () => ran.push('gone'));
@@ -49,7 +49,7 @@ describe('the timer queue', () => {
     expect(ran).toEqual(['kept']);
   });
 
-  it('is empty after clear, and an old remover takes nothing that came later', () => {
+  it('ignores the cancellation of a callback that was added before clear()', () => {
     const queue = new TimerQueue();
     const remove = queue.add(1, () => undefined);
     queue.clear();
@@ -59,7 +59,7 @@ describe('the timer queue', () => {
     expect(queue.firstDueMs).toBe(2);
   });
 
-  it('does what a sorted list would, for any sequence of adding, removing and taking', () => {
+  it('behaves like a sorted list for any sequence of adds, cancellations and takes', () => {
     const operation = fc.oneof(
       fc.record({ kind: fc.constant('add' as const), dueMs: fc.integer({ min: 0, max: 20 }) }),
       fc.record({ kind: fc.constant('remove' as const), which: fc.nat(40) }),

@@ -1,4 +1,4 @@
-/** Where a callback stands: when it is due, and its turn among those that are due then. */
+/** A timer's position in a `TimerQueue`: its due time, and a sequence number that breaks ties. */
 export type Place = readonly [dueMs: number, order: number];
 
 type Entry = {
@@ -9,12 +9,15 @@ type Entry = {
   index: number;
 };
 
-/** What is due when: callbacks by due time, ties in the order in which they were added. A binary heap. */
+/**
+ * A priority queue of callbacks, ordered by due time and then by insertion. It is implemented as a binary
+ * heap.
+ */
 export class TimerQueue {
   readonly #heap: Entry[] = [];
   #order = 0;
 
-  /** When the first is due; undefined when there is none. */
+  /** The earliest due time, or undefined if the queue is empty. */
   get firstDueMs(): number | undefined {
     return this.#heap[0]?.dueMs;
   }
@@ -23,12 +26,15 @@ export class TimerQueue {
     return this.#heap.length;
   }
 
-  /** Answers with a function that takes the callback out again, harmless when it is out already. */
+  /** Schedules a callback and returns an idempotent function that cancels it. */
   add(dueMs: number, callback: () => void): () => void {
     return this.put([dueMs, this.#order], callback);
   }
 
-  /** As `add`, in a place that `placeOf` has told, here or in another queue: what is added later comes after it. */
+  /**
+   * Schedules a callback at a position obtained from `positionOf`, possibly on another queue. Callbacks added
+   * later with the same due time come after it.
+   */
   put([dueMs, order]: Place, callback: () => void): () => void {
     const cancel = (): void => this.#remove(entry);
     const entry: Entry = { dueMs, order, callback, cancel, index: this.#heap.length };
@@ -38,13 +44,13 @@ export class TimerQueue {
     return cancel;
   }
 
-  /** Where the callback stands that `cancel` takes out; null when it is out already. */
+  /** Returns the position of the callback that `cancel` would cancel, or null if it is no longer queued. */
   placeOf(cancel: (() => void) | null): Place | null {
     const entry = this.#heap.find((waiting) => waiting.cancel === cancel);
     return entry === undefined ? null : [entry.dueMs, entry.order];
   }
 
-  /** Takes out the first callback that is due at `nowMs` or before. */
+  /** Removes and returns the first callback that is due at or before `nowMs`. */
   takeDue(nowMs: number): (() => void) | undefined {
     const first = this.#heap[0];
     if (first === undefined || first.dueMs > nowMs) return undefined;
@@ -95,7 +101,7 @@ export class TimerQueue {
     }
   }
 
-  /** Swaps a child with its parent when it is due before it. */
+  /** Swaps a child with its parent if the child is due first, and returns whether it did. */
   #swapIfBefore(child: number, parent: number): boolean {
     const a = this.#heap[child];
     const b = this.#heap[parent];

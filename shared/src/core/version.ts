@@ -1,2 +1,2 @@
-/** The version of Quorate, as `package.json` has it. */
+/** Quorate's version. It must match `package.json`. */
 export const quorateVersion = '0.1.0';

@@ -4,7 +4,7 @@ import { ping, TestDetector } from './testing/index.js';
 const { settled } = TestDetector;
 
 describe('awake time', () => {
-  it('stands still once the heartbeat is late by more than half of one', () => {
+  it('stops once the heartbeat timer is more than half an interval late', () => {
     const asksAfter = (sleptMs: number): boolean => {
       const node = settled(['b', 'c']);
       node.answering.delete('b');
@@ -15,7 +15,7 @@ describe('awake time', () => {
     expect([750, 751].map(asksAfter)).toEqual([true, false]);
   });
 
-  it('goes on after a sleep as before it', () => {
+  it('detects a failure on the same schedule after a pause as without one', () => {
     const silence = (sleptMs: number): string[] => {
       const node = settled(['b', 'c']);
       node.sleep(sleptMs);
@@ -27,8 +27,8 @@ describe('awake time', () => {
   });
 });
 
-describe('a grace', () => {
-  it('is given once in ten heartbeats', () => {
+describe('the grace period', () => {
+  it('starts at most once every ten heartbeats', () => {
     const node = settled(['b', 'c'], { acceptablePauseMs: 60_000 });
     node.answering.clear();
     const from = node.now;
@@ -40,7 +40,7 @@ describe('a grace', () => {
     expect(given).toEqual([0, 5_000, 10_000]);
   });
 
-  it('takes no suspicion back', () => {
+  it('does not clear an existing suspicion', () => {
     const node = settled(['b', 'c']);
     node.answering.delete('b');
     node.pass(700);

@@ -1,13 +1,18 @@
 import { type DetectorState, restart } from './state.js';
 
-/** A node stood still if its timer is late by more than this part of a heartbeat. */
+/**
+ * Fraction of a heartbeat interval by which the timer may be late before the node assumes that it was paused.
+ */
 const lateShare = 0.5;
-/** A grace is given once in so many heartbeats: a node that sleeps at every turn must still suspect somebody some day. */
+/**
+ * Minimum number of heartbeats between grace periods, so that a node that is paused repeatedly still detects
+ * failures.
+ */
 const graceEveryHeartbeats = 10;
 
 /**
- * The awake time of an event: the node's own clock, which stands still from when its heartbeat timer is far too late until it
- * fires. Others are not to blame for a silence in which this node could not ask them.
+ * Converts the local clock to awake time, which stops while the heartbeat timer is overdue. Peers are then
+ * not suspected for a silence during which this node could not ping them.
  */
 export function awakeAt(state: DetectorState, clockMs: number): number {
   const { awake, options } = state;
@@ -21,8 +26,8 @@ export function awakeAt(state: DetectorState, clockMs: number): number {
 }
 
 /**
- * All silences begin anew after a sleep or a change of pace: messages under way may be lost, and links come back one by one.
- * Nodes that were suspected before stay so until they are heard.
+ * Restarts the silence timers after a pause or a speed change, because messages may have been lost and links
+ * return one by one. Nodes that are already suspected stay suspected until they refute it.
  */
 export function beginGrace({ awake, options, members, watches }: DetectorState, now: number): void {
   if (now < awake.graceFrom) return;

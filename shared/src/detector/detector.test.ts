@@ -6,7 +6,7 @@ import { ack, ping, pingReq, response, TestDetector } from './testing/index.js';
 const { settled } = TestDetector;
 
 describe('a silent node', () => {
-  it('is asked for by helpers first, and suspected when they had their time and φ says so', () => {
+  it('is probed indirectly first, and suspected once the probe times out and φ reaches the threshold', () => {
     const node = settled(['b', 'c', 'd', 'e']);
     node.answering.delete('b');
     node.pass(900);
@@ -17,7 +17,7 @@ describe('a silent node', () => {
     expect(node.verdict('b')).toBe('suspect 1');
   });
 
-  it('that a helper reaches is not suspected', () => {
+  it('is not suspected while a helper can reach it', () => {
     const node = settled(['b', 'c', 'd', 'e']);
     node.answering.delete('b');
     for (let i = 0; i < 100; i++) {
@@ -29,12 +29,12 @@ describe('a silent node', () => {
     }
   });
 
-  it('is not saved by a good word about an earlier silence', () => {
+  it('is suspected despite a helper’s successful response to an earlier probe', () => {
     const node = settled(['b', 'c', 'd', 'e']);
     node.answering.delete('b');
     node.pass(900);
     const early = node.sent('pingReq')[0];
-    if (early === undefined) throw new Error('helpers are asked');
+    if (early === undefined) throw new Error('no PING-REQ was sent');
     node.hear('b', ack(0));
     for (let i = 0; i < 30; i++) {
       node.pass(100);
@@ -43,7 +43,7 @@ describe('a silent node', () => {
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
-  it('is suspected the later the less regular it was', () => {
+  it('is suspected later if its heartbeats were irregular', () => {
     const noticedAfter = (everyMs: number): number => {
       const node = settled(['b', 'c', 'd'], { windowSize: 10 });
       for (let i = 0; i < 12; i++) {
@@ -61,7 +61,7 @@ describe('a silent node', () => {
     expect(noticedAfter(1_000)).toBeGreaterThan(noticedAfter(0) + 500);
   });
 
-  it('is confirmed when nobody has refuted in time, and tried again now and then', () => {
+  it('is confirmed as failed if it does not refute in time, and is then retried periodically', () => {
     const node = settled(['b', 'c', 'd']);
     node.answering.delete('b');
     node.pass(2_500);
@@ -73,11 +73,11 @@ describe('a silent node', () => {
     const tries = node.sent('ping').filter(({ to }) => to === 'b');
     expect(tries).toHaveLength(5);
     expect(tries[0]?.message.accuses).toBe(1);
-    // One other is asked as well: it may know of a refutation.
+    // One helper is asked too, because it may know of a refutation.
     expect(node.sent('pingReq')).toHaveLength(5);
   });
 
-  it('is trusted again when it refutes with a higher incarnation, and only then', () => {
+  it('is trusted again only after it refutes with a higher incarnation number', () => {
     const node = settled(['b', 'c', 'd']);
     node.answering.delete('b');
     node.pass(2_500);
@@ -90,42 +90,42 @@ describe('a silent node', () => {
   });
 });
 
-describe('the end of a link', () => {
-  it('is a suspicion at once where there is nobody else to ask', () => {
+describe('a closed link', () => {
+  it('causes an immediate suspicion if there are no helpers', () => {
     const node = settled(['b']);
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
-  it('is one as soon as all helpers say that they have no link either', () => {
+  it('causes a suspicion as soon as all helpers report that they have no link either', () => {
     const node = settled(['b', 'c', 'd']);
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
     const requests = node.sent('pingReq');
     expect(requests.map(({ to }) => to).sort()).toEqual(['c', 'd']);
     const [first, second] = requests;
-    if (first === undefined || second === undefined) throw new Error('two helpers are asked');
+    if (first === undefined || second === undefined) throw new Error('expected two PING-REQ messages');
     node.hear(first.to, response(first.message.sequence, 'b', false));
     expect(node.indicated()).toEqual([]);
     node.pass(100);
-    // Asked again meanwhile: what the first has said still counts.
+    // Another round has started meanwhile, but the first helper's response still counts.
     node.hear(second.to, response(second.message.sequence, 'b', false));
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
-  it('is none while a helper reaches the node', () => {
+  it('causes no suspicion if a helper reaches the node', () => {
     const node = settled(['b', 'c', 'd']);
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
     const [request] = node.sent('pingReq');
-    if (request === undefined) throw new Error('a helper is asked');
+    if (request === undefined) throw new Error('no PING-REQ was sent');
     node.hear(request.to, response(request.message.sequence, 'b', true));
     node.pass(500);
     expect(node.indicated()).toEqual([]);
   });
 
-  it('is told to who asks for help', () => {
+  it('makes a helper answer a PING-REQ for that node with a failure', () => {
     const node = settled(['b', 'c']);
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
@@ -139,8 +139,8 @@ describe('the end of a link', () => {
   });
 });
 
-describe('a helper', () => {
-  it('hears with the request what is held of the node, and says what it holds itself', () => {
+describe('a helper for indirect probes', () => {
+  it('applies the target’s status carried in a PING-REQ or in its response', () => {
     const node = settled(['b', 'c']);
     node.answering.clear();
     node.hear('c', pingReq(7, 'b', { status: 'suspect', incarnation: 3 }));
@@ -150,7 +150,7 @@ describe('a helper', () => {
     expect(node.verdict('b')).toBe('alive 4');
   });
 
-  it('asks on behalf of another, and keeps nothing of it', () => {
+  it('pings the target and relays its ACK without keeping any state', () => {
     const node = settled(['b', 'c']);
     node.answering.clear();
     const before = structuredClone(node.state);
@@ -164,17 +164,17 @@ describe('a helper', () => {
     });
   });
 
-  it('serves members alone', () => {
+  it('relays an ACK only to a known member', () => {
     const node = settled(['b', 'c']);
     node.hear('b', ack(7, {}, 'stranger'));
     expect(node.sent('pingReqResponse')).toEqual([]);
   });
 });
 
-describe('hearsay', () => {
+describe('a suspicion reported by another node', () => {
   const suspect = { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] } as const;
 
-  it('about a node that one hears oneself is no suspicion, and is told to that node', () => {
+  it('is forwarded to the suspect, and indicated only once the suspect is also silent locally', () => {
     const node = settled(['b', 'c', 'd']);
     node.answering.delete('b');
     node.hear('c', ping(1, suspect));
@@ -185,7 +185,7 @@ describe('hearsay', () => {
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
-  it('is one of a node that one hears, too, once that had time to refute and has not', () => {
+  it('is indicated for a responsive node only if it does not refute in time', () => {
     const node = settled(['b', 'c', 'd']);
     node.hear('c', ping(1, suspect));
     node.pass(4_999);
@@ -194,7 +194,7 @@ describe('hearsay', () => {
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
-  it('of a node that one does not watch makes one ask it, and is believed when it is silent', () => {
+  it('triggers a ping to an unwatched suspect, and is indicated if the suspect stays silent', () => {
     const node = settled(['b', 'c', 'd'], { watchedMax: 1 });
     const [other = ''] = ['b', 'c', 'd'].filter((one) => node.state.watches[one] === undefined);
     node.answering.delete(other);
@@ -206,7 +206,7 @@ describe('hearsay', () => {
     expect(node.indicated()).toEqual([`suspect ${other}`]);
   });
 
-  it('does not extend the time to refute: a second accuser says nothing new', () => {
+  it('does not extend the refutation time when a second node reports it', () => {
     const node = settled(['b', 'c', 'd']);
     node.answering.delete('b');
     node.hear('c', ping(1, suspect));
@@ -217,8 +217,8 @@ describe('hearsay', () => {
   });
 });
 
-describe('gossip', () => {
-  it('carries each update on λ ln(n + 1) messages and no more, those sent least first', () => {
+describe('dissemination of updates', () => {
+  it('piggybacks each update on λ ln(n + 1) messages, least-sent first', () => {
     const node = settled(['b', 'c', 'd', 'e', 'f'], { updatesMax: 1, lambda: 2 });
     node.hear('c', ping(1, { updates: [{ node: 'b', status: 'alive', incarnation: 5 }] }));
     node.hear('c', ping(2, { updates: [{ node: 'd', status: 'alive', incarnation: 5 }] }));
@@ -233,20 +233,20 @@ describe('gossip', () => {
   });
 });
 
-it('tells nobody of itself', () => {
+it('does not piggyback an update about the receiver itself', () => {
   const node = settled(['b', 'c']);
   node.hear('c', ping(1, { updates: [{ node: 'b', status: 'alive', incarnation: 5 }] }));
   node.hear('b', ping(1));
   expect(node.sent('ack').at(-1)).toMatchObject({ to: 'b', message: { updates: [] } });
 });
 
-it('an ordinary message is answered, and no silence judged for it', () => {
+it('answers a PING without re-evaluating suspicions', () => {
   const node = settled(['b', 'c']);
   node.hear('b', ping(1));
   expect(node.effects.map(({ type }) => type)).toEqual(['send']);
 });
 
-it('its options are found among those of the protocol above', () => {
+it('reads the detector’s options from those of the enclosing protocol', () => {
   const options = { detector: parseDetectorOptions({ heartbeatMs: 77 }) };
   const { process, runsAt } = detectorInstance((all: typeof options) => all.detector);
   const state = process.create({ self: 'a', run: 'run', voters: ['a'], seed: 1, options });
@@ -254,8 +254,8 @@ it('its options are found among those of the protocol above', () => {
   expect(runsAt).toBe('servers');
 });
 
-describe('a node that slept', () => {
-  it('accuses nobody of the time that it slept', () => {
+describe('a detector that was paused', () => {
+  it('does not suspect peers for the time during which it was paused', () => {
     const node = settled(['b', 'c', 'd']);
     node.answering.clear();
     node.sleep(60_000);
@@ -264,7 +264,7 @@ describe('a node that slept', () => {
     expect(node.indicated()).toEqual([]);
   });
 
-  it('notices by its own timer, too, where nobody tells it', () => {
+  it('detects the pause from its late timer even without a clockJumped event', () => {
     const node = settled(['b', 'c', 'd']);
     node.answering.clear();
     node.sleep(60_000);
@@ -274,7 +274,7 @@ describe('a node that slept', () => {
     expect(node.indicated()).toHaveLength(3);
   });
 
-  it('counts from the moment of a change of pace anew', () => {
+  it('restarts its silence timers after a speed change', () => {
     const node = settled(['b', 'c', 'd']);
     node.answering.clear();
     node.pass(1_000);
@@ -283,7 +283,7 @@ describe('a node that slept', () => {
     expect(node.indicated()).toEqual([]);
   });
 
-  it('still suspects the dead when it sleeps at every turn', () => {
+  it('still suspects a failed node when it is paused repeatedly', () => {
     const node = settled(['b', 'c', 'd']);
     node.answering.delete('b');
     for (let i = 0; i < 30; i++) {
@@ -296,10 +296,10 @@ describe('a node that slept', () => {
   });
 });
 
-describe('where there are many', () => {
+describe('in a large cluster', () => {
   const others = Array.from({ length: 40 }, (_, i) => `n${i + 1}`);
 
-  it('a bounded part is watched, with links that are wished for', () => {
+  it('watches a limited subset of the nodes and requests links to them', () => {
     const node = TestDetector.begun(others);
     const wished = node.effects.flatMap((effect) => (effect.type === 'connect' ? [effect.peer] : []));
     expect(wished.sort()).toEqual(Object.keys(node.state.watches).sort());
@@ -309,7 +309,7 @@ describe('where there are many', () => {
     expect(node.sent('ping')).toHaveLength(110);
   });
 
-  it('everyone gets its turn to be watched', () => {
+  it('eventually watches every node', () => {
     const node = TestDetector.begun(others, { rotateMs: 1_000 });
     const seen = new Set<string>();
     for (let i = 0; i < 400; i++) {
@@ -319,7 +319,7 @@ describe('where there are many', () => {
     expect([...seen].sort()).toEqual([...others].sort());
   });
 
-  it('who does not answer keeps its place until that is decided, however fast the turns are', () => {
+  it('keeps watching an unresponsive node until it is confirmed, even with fast rotation', () => {
     const node = TestDetector.begun(others, { rotateMs: 100 });
     node.answering.delete('n1');
     node.pass(120_000);
@@ -327,7 +327,7 @@ describe('where there are many', () => {
   });
 });
 
-it('a state is plain data: a copy of it goes on alike', () => {
+it('keeps its state as plain data that survives a JSON round trip', () => {
   const node = settled(['b', 'c', 'd']);
   node.answering.delete('b');
   node.pass(1_000);

@@ -18,7 +18,7 @@ import { createState, type DetectorState, type Member, verdictOn } from './state
 import { heartbeatTimer, type Step, send } from './step.js';
 import { chooseWatched } from './watching.js';
 
-/** The failure detector: indicates `Suspicion`s. */
+/** The failure detector process, which combines phi accrual with SWIM. It emits `Suspicion` indications. */
 export const detector: Process<DetectorState, DetectorMessage, DetectorOptions> = {
   create: createState,
   step,
@@ -36,12 +36,15 @@ function step(state: DetectorState, event: ProcessEvent<DetectorMessage>): Effec
   return current.effects;
 }
 
-/** Of messages only a helper's refusal can make a node suspect another at once; all others wait for the next heartbeat's look. */
+/**
+ * Returns whether suspicions must be re-evaluated after this event. Among messages, only an indirect probe's
+ * result can cause an immediate suspicion. The rest wait for the next timer.
+ */
 function mayCondemn(event: ProcessEvent<DetectorMessage>): boolean {
   return event.type !== 'deliver' || event.message.type === 'pingReqResponse';
 }
 
-/** The first words of a life: its incarnation is durable now. */
+/** Starts watching and pinging peers once the incarnation number is durable. */
 function begin(step: Step): void {
   chooseWatched(step);
   onHeartbeatTimeout(step);
@@ -61,19 +64,22 @@ function handle(step: Step, event: ProcessEvent<DetectorMessage>): void {
       return;
     case 'peerUp':
       return onPeerUp(step, event.peer);
-    // A tab that is closed ends its links at once, which is noticed long before any silence.
+    // A closed tab drops its links immediately, which is detected much sooner than silence.
     case 'peerDown':
     case 'connectFailed':
       return onLinkLost(step, event.peer);
     case 'clockJumped':
       return beginGrace(step.state, step.now);
-    // The detector serves no requests, has no store, and stands on nothing.
+    // The detector serves no requests, has no store and depends on no other process.
     default:
       return;
   }
 }
 
-/** A node that is taken for dead hears so as soon as it has a link, and can refute; an unknown one is made to answer. */
+/**
+ * Pings a newly connected peer unless it is known to be alive. A suspected peer can then refute the
+ * suspicion, and an unknown one becomes a member by answering.
+ */
 function onPeerUp(step: Step, peer: NodeId): void {
   if (step.state.members[peer]?.status !== 'alive') ping(step, peer, 0);
 }
@@ -100,7 +106,10 @@ function onPing(step: Step, from: NodeId, { sequence, onBehalfOf }: Ping): void 
   send(step, from, { type: 'ack', sequence, onBehalfOf });
 }
 
-/** A helper remembers no requests: the answer says whom to tell. */
+/**
+ * Handles an ACK. A helper keeps no state for indirect probes, because the ACK names the node that requested
+ * the probe.
+ */
 function onAck(step: Step, from: NodeId, { sequence, onBehalfOf }: Ack): void {
   if (onBehalfOf === null) return onHeartbeat(step, from, sequence);
   if (!Object.hasOwn(step.state.members, onBehalfOf)) return;

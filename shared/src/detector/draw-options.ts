@@ -1,11 +1,14 @@
 import { nextMagnitude, type RandomState } from '../core/index.js';
 import { type DetectorOptions, parseDetectorOptions, ranges } from './options.js';
 
-/** A longer time would cost a run too many steps. */
+/**
+ * Upper limit on sampled durations, in heartbeats. Longer ones would make a simulation take too many steps.
+ */
 const heartbeatsMax = 60;
 
 /**
- * Options for one seed of the simulator, each drawn over its whole range; times only up to so many of the heartbeats drawn with them.
+ * Samples random detector options for one simulation from their full ranges. Durations are capped relative to
+ * the sampled heartbeat interval.
  */
 export function drawDetectorOptions(random: RandomState): DetectorOptions {
   const draw = (name: keyof DetectorOptions, min = 0, max = Number.POSITIVE_INFINITY): number => {

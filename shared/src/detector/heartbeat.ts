@@ -4,10 +4,10 @@ import { addInterval, rhythmOf } from './phi.js';
 import { heartbeatTimer, type Step, send } from './step.js';
 import { drawSome, rotateIfDue } from './watching.js';
 
-/** A confirmed node is tried at every so many-th heartbeat. */
+/** Number of heartbeat ticks between attempts to reach a node that is confirmed as failed. */
 const retryEveryTicks = 4;
 
-/** Pings all that are watched, and now and then those that are taken for dead. */
+/** Pings all watched nodes, and periodically retries those that are confirmed as failed. */
 export function onHeartbeatTimeout(step: Step): void {
   const { state, now, effects } = step;
   rotateIfDue(step);
@@ -20,8 +20,8 @@ export function onHeartbeatTimeout(step: Step): void {
 }
 
 /**
- * A node that is taken for dead may live, out of this node's reach, and have refuted long ago. So another node is asked as well: it
- * answers with the newest that it knows.
+ * Pings a node that is confirmed as failed, directly and through one helper. The node may be alive but
+ * unreachable from here, and the helper may know that it has refuted the suspicion.
  */
 function retry(step: Step, node: NodeId): void {
   const { random, options } = step.state;
@@ -30,12 +30,12 @@ function retry(step: Step, node: NodeId): void {
   for (const helper of helpers) askHelper(step, helper, node);
 }
 
-/** Sequence 0 asks for a sign of life outside the rhythm. */
+/** Sends a PING. Sequence number 0 marks a liveness check that is not a regular heartbeat. */
 export function ping(step: Step, node: NodeId, sequence: number): void {
   send(step, node, { type: 'ping', sequence, onBehalfOf: null });
 }
 
-/** Whatever a node says, directly or to a helper, ends its silence. */
+/** Resets a node's silence timer and ends any probe, after it has responded directly or through a helper. */
 export function onSignOfLife({ state, now }: Step, node: NodeId): void {
   const watch = state.watches[node];
   if (watch === undefined) return;
@@ -43,7 +43,10 @@ export function onSignOfLife({ state, now }: Step, node: NodeId): void {
   watch.probe = null;
 }
 
-/** Hayashibara 5.1: adds the interval since the last heartbeat to the window. Late and doubled answers are no heartbeats. */
+/**
+ * Adds the interval since the previous heartbeat to the sampling window (Hayashibara et al., section 5.1).
+ * Late and duplicate ACKs are ignored.
+ */
 export function onHeartbeat({ state, now }: Step, node: NodeId, sequence: number): void {
   const watch = state.watches[node];
   if (watch === undefined || sequence <= watch.sequence || sequence > state.sequence) return;

@@ -2,7 +2,10 @@ import type { NodeId } from '../core/index.js';
 import { type DetectorState, verdictOn } from './state.js';
 import { type Step, send } from './step.js';
 
-/** The nodes that can be asked to reach another (SWIM 3.1): all that are alive and linked to this one. */
+/**
+ * Returns the nodes that can probe `target` indirectly (SWIM section 3.1): all other connected members that
+ * are alive.
+ */
 export function ableToHelp({ members, linked }: DetectorState, target: NodeId): NodeId[] {
   return Object.keys(linked).filter((node) => members[node]?.status === 'alive' && node !== target);
 }

@@ -3,8 +3,8 @@ import { counterMax, jumpMax } from '../core/counter.js';
 import { incarnationKey, reserved } from './incarnation.js';
 import { ping, TestDetector } from './testing/index.js';
 
-describe('incarnations', () => {
-  it('are said only once the disk has reserved them', () => {
+describe('incarnation numbers', () => {
+  it('sends nothing until the incarnation number is reserved on disk', () => {
     const node = new TestDetector(['b']);
     node.hear('b', ping(1));
     expect(node.sent('ping')).toEqual([]);
@@ -13,13 +13,13 @@ describe('incarnations', () => {
     expect(node.sent('ping')[0]?.message.incarnation).toBe(1);
   });
 
-  it('begin each life above all that the last one may have used', () => {
+  it('starts above the reserved limit after a restart', () => {
     const node = new TestDetector(['b'], {}, 130);
     node.persisted();
     expect(node.sent('ping')[0]?.message.incarnation).toBe(131);
   });
 
-  it('rise when the node is accused in the present one, or a later one, and not for an older accusation', () => {
+  it('raises the number when suspected at the current or a later number, but not an earlier one', () => {
     const node = TestDetector.begun(['b']);
     const { incarnation } = node.state;
     node.hear('b', ping(1, { accuses: 1 }));
@@ -30,7 +30,7 @@ describe('incarnations', () => {
     expect(incarnation.current).toBe(8);
   });
 
-  it('beyond what is reserved wait for the disk', () => {
+  it('waits for a disk write before using a number beyond the reserved block', () => {
     const node = TestDetector.begun(['b']);
     const claimed = 10 * reserved;
     node.hear('b', ping(1, { accuses: claimed }));
@@ -39,7 +39,7 @@ describe('incarnations', () => {
     expect(node.state.incarnation.current).toBe(claimed + 1);
   });
 
-  it('wait for it once in so many refutations, and are noted', () => {
+  it('writes to disk once per block of refutations and emits a note for a refutation', () => {
     const node = TestDetector.begun(['b']);
     const persists = () => node.effects.filter(({ type }) => type === 'persist');
     const write = (id: number, value: number) => ({
@@ -58,11 +58,11 @@ describe('incarnations', () => {
     expect(node.notes()).toEqual([]);
     node.persisted();
     expect(node.notes()).toEqual([`accusation-refuted ${reserved + 2}`]);
-    // A life begins once.
+    // The second write does not restart the detector.
     expect(node.sent('ping')).toEqual([]);
   });
 
-  it('are not raised by praise, nor exhausted by one accusation', () => {
+  it('ignores an alive report about itself and a suspicion at the maximum number', () => {
     const node = TestDetector.begun(['b']);
     node.hear('b', ping(0, { updates: [{ node: 'a', status: 'alive', incarnation: 9 }] }));
     expect(node.state.incarnation.current).toBe(1);
@@ -71,13 +71,13 @@ describe('incarnations', () => {
     expect(node.state.incarnation.current).toBe(1);
   });
 
-  it('of another node cannot be raised so far that it could never refute a suspicion', () => {
+  it('ignores a suspicion of another node at a number too high for that node to refute', () => {
     const node = TestDetector.begun(['b', 'c']);
     node.hear('b', ping(0, { updates: [{ node: 'c', status: 'suspect', incarnation: counterMax }] }));
     expect(node.state.members['c']?.status).toBe('alive');
   });
 
-  it('that are far ahead are accepted once they have been repeated', () => {
+  it('accepts a much higher number once it has been repeated', () => {
     const node = TestDetector.begun(['b']);
     for (let times = 0; times < 3; times++) node.hear('b', ping(0, { incarnation: 3 * jumpMax }));
     expect(node.state.members['b']?.incarnation).toBe(3 * jumpMax);

@@ -3,12 +3,14 @@ import { admitJump, CounterSchema, type DiskImage, nextCounter, note } from '../
 import type { Step } from './step.js';
 
 export const incarnationKey = 'incarnation';
-/** Incarnations reserved on disk at a time, so that a refutation seldom waits for it. */
+/**
+ * Number of incarnation numbers reserved on disk at a time, so that a refutation rarely waits for a write.
+ */
 export const reserved = 64;
 
 /**
- * A life begins with an incarnation above all that the last one may have used. The node says nothing before that is on disk.
- * Throws when the disk holds what no detector wrote.
+ * Reserves incarnation numbers above any that the node may have used before its restart. The node sends
+ * nothing until the reservation is durable. Throws if the stored value is invalid.
  */
 export function recoverIncarnation(step: Step, { values }: DiskImage): void {
   const written = values[incarnationKey];
@@ -17,7 +19,10 @@ export function recoverIncarnation(step: Step, { values }: DiskImage): void {
   reserve(step, nextCounter(limit));
 }
 
-/** Only a node itself raises its incarnation, and only when it is accused in the present one, or in a later one (SWIM 4.2). */
+/**
+ * Refutes a suspicion by raising this node's incarnation number, if the suspicion concerns the current number
+ * or a later one. Only a node itself may raise its number (SWIM section 4.2).
+ */
 export function defend(step: Step, accusedIn: number): void {
   const { incarnation } = step.state;
   const to = nextCounter(accusedIn);
@@ -32,7 +37,10 @@ function refute(step: Step, to: number): void {
   note(step, 'accusation-refuted', { incarnation: to });
 }
 
-/** What was reserved is taken up. Answers true when the node has just got its first incarnation. */
+/**
+ * Adopts the reserved incarnation number once it is durable. Returns true if it is the first since the node
+ * started.
+ */
 export function onPersisted(step: Step): boolean {
   const { incarnation } = step.state;
   const { writing, current } = incarnation;
@@ -44,10 +52,13 @@ export function onPersisted(step: Step): boolean {
   return current === 0;
 }
 
-/** Reserves incarnations from `wanted` on, which is taken up once that is on disk. */
+/**
+ * Persists a reservation of incarnation numbers starting at `wanted`, which is adopted once the write
+ * completes.
+ */
 function reserve(step: Step, wanted: number): void {
   const { incarnation } = step.state;
-  // One write at a time: an accusation that comes meanwhile will come again.
+  // Allow one write at a time. A suspicion that arrives meanwhile will be repeated.
   if (incarnation.writing !== null) return;
   const limit = nextCounter(wanted + reserved - 1);
   incarnation.lastWrite += 1;

@@ -5,10 +5,12 @@ import type { DetectorOptions } from './options.js';
 import type { DetectorState } from './state.js';
 
 /**
- * The detector as an instance of a protocol that stands on it: `instances: { detector: detectorInstance(...), server: {
- * process, uses: { detector: suspicions } } }`. The protocol's union of messages has `DetectorMessage` among its members, and
- * its `parseMessage` hands what is for this instance to `parseDetectorMessage`. `read` finds the detector's options in
- * the protocol's own.
+ * Wraps the failure detector as an instance of a protocol that uses it: `instances: { detector:
+ * detectorInstance(...), server: { process, uses: { detector: suspicions } } }`.
+ *
+ * The protocol's message union must include `DetectorMessage`, and its `parseMessage` must pass this
+ * instance's messages to `parseDetectorMessage`. `read` extracts the detector's options from the protocol's
+ * options.
  */
 export function detectorInstance<Message extends { readonly type: string }, Options>(
   read: (options: Options) => DetectorOptions,

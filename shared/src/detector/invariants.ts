@@ -16,42 +16,48 @@ import { type DetectorState, type Member, membersMax, newWatch } from './state.j
 
 const sentences = {
   'incarnation-rises':
-    'A node never uses an incarnation below one that it used before, nor in a later life one again.',
-  'incarnation-needs-disk': 'A node says no incarnation that its disk has not reserved.',
-  'incarnation-is-own': 'Nobody holds of a node an incarnation that it has not taken itself.',
+    'A node’s incarnation number never decreases and is never reused after a restart.',
+  'incarnation-needs-disk': 'A node uses only incarnation numbers that it has reserved on disk.',
+  'incarnation-is-own': 'No node records an incarnation number for a member that the member itself has not used.',
   'newest-verdict-wins':
-    'What a node holds of another goes up: an older incarnation never overrides a newer one.',
+    'A member’s recorded status only advances: an older incarnation never overrides a newer one.',
   'helpers-before-suspicion':
-    'Nobody is suspected before helpers, where there are any, had their time to reach it.',
+    'A node is suspected only after any available helpers have had time to probe it.',
   'silence-before-suspicion':
-    'Nobody is suspected for a silence shorter than its rhythm says, the time that the accuser slept not counted.',
+    'A node is suspected only after phi has reached the threshold, not counting time for which the detector was paused.',
   'hearsay-needs-silence':
-    'Nobody is suspected on the word of others whom the node itself has heard meanwhile, or has not looked for.',
-  'refutation-has-time': 'A suspicion is confirmed only after the time that it can be refuted in.',
-  'bounded-dissemination': 'An update is piggybacked on at most its share of messages, and so many on one.',
-  caps: 'Watches, windows, helpers and members stay within their bounds.',
-  'indications-alternate': 'Suspect and trust of a node are indicated in turn, as its state says.',
-  completeness: 'At quiescence whoever is gone is suspected by all that remain.',
-  accuracy: 'At quiescence nobody who remains is suspected.',
+    'A suspicion from another node is indicated only if the suspect has also been silent locally.',
+  'refutation-has-time': 'A suspicion is confirmed only after the time allowed for refuting it.',
+  'bounded-dissemination': 'Each update is piggybacked on a limited number of messages, and each message carries a limited number of updates.',
+  caps: 'The numbers of watches, samples, helpers and members stay within their limits.',
+  'indications-alternate': 'The suspect and trust indications for a node alternate and match its recorded state.',
+  completeness: 'At quiescence, every crashed node is suspected by all running nodes.',
+  accuracy: 'At quiescence, no running node is suspected.',
 } as const;
 type RuleName = keyof typeof sentences;
 type Found = readonly [rule: RuleName, why: string];
 
-/** The rules of a failure detector (Chandra and Toueg 1996), of SWIM's verdicts, and of an implementation. */
+/**
+ * The detector's invariants: the properties of a failure detector (Chandra and Toueg 1996), SWIM's rules for
+ * status updates, and some that are specific to this implementation.
+ */
 export const rules = rulesOf(sentences);
 
 type Held = Pick<Member, 'status' | 'incarnation'>;
-/** What a node holds of another, and since when by its clock. */
+/** The status that a node records for a member, and the local time since which it has done so. */
 type Known = Held & { readonly since: number; readonly isOwnSuspicion: boolean };
 
-/** What is remembered of one node from step to step. */
+/** The checker's record of one node, carried from step to step. */
 type Memory = {
-  /** The highest ever used, and the highest of earlier lives. */
+  /**
+   * The highest incarnation number that the node has used. `usedBefore` is the highest before its last
+   * restart.
+   */
   used: number;
   usedBefore: number;
   reservedLimit: number;
   writing: Map<number, number>;
-  /** Of its present life. */
+  /** True once the node has adopted an incarnation number since it last started. */
   hasSpoken: boolean;
   verdicts: Map<NodeId, Known>;
   told: Map<NodeId, boolean>;
@@ -61,7 +67,7 @@ type Memory = {
 
 const unheard: Known = { status: 'alive', incarnation: 0, since: 0, isOwnSuspicion: false };
 
-/** Watches all detectors of one run. */
+/** Checks the invariants of all failure detectors in one run. */
 export class DetectorChecker implements InvariantChecker<DetectorState, DetectorMessage> {
   readonly rules = rules;
   readonly #nodes = new Map<NodeId, Memory>();
@@ -104,11 +110,11 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
     this.#nodes.set(node, { ...newMemory(), used, usedBefore: used, reservedLimit });
   }
 
-  /** The first of the promises that has yet to come true; null when all have. */
+  /** Checks completeness and accuracy. Returns the first violation, or null if both hold. */
   atQuiescence(remaining: readonly NodeId[]): Violation | null {
     for (const node of remaining) {
       const { told, verdicts, hasSpoken } = this.#memoryOf(node);
-      if (!hasSpoken) return { rule: 'completeness', node, why: 'has not begun' };
+      if (!hasSpoken) return { rule: 'completeness', node, why: 'has not started' };
       for (const other of verdicts.keys()) {
         const isSuspected = told.get(other) === true;
         if (isSuspected === !remaining.includes(other)) continue;
@@ -139,7 +145,7 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
       if (incarnation > used) {
         return [
           'incarnation-is-own',
-          `${of} is held to be in incarnation ${incarnation}, and was in ${used}`,
+          `${of} is recorded with incarnation ${incarnation}, but has only used ${used}`,
         ];
       }
       const found = checkAccusation(memory, state, event, of, known);
@@ -149,7 +155,7 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
   }
 }
 
-/** What a node finds by itself, not what others tell it. */
+/** Checks a confirmation, or a suspicion that the node raised itself instead of learning it from others. */
 function checkAccusation(
   { probing }: Memory,
   state: DetectorState,
@@ -160,7 +166,7 @@ function checkAccusation(
   const { status, isOwnSuspicion } = state.members[of] ?? known;
   if (status === 'confirmed') {
     const forMs = event.now - known.since;
-    // Its timers keep to whole ms.
+    // Timers are rounded to whole milliseconds.
     const hadTime = known.status === 'suspect' && forMs >= state.options.confirmAfterMs - 1;
     return hadTime
       ? null
@@ -168,20 +174,20 @@ function checkAccusation(
   }
   if (status !== 'suspect' || known.isOwnSuspicion || !isOwnSuspicion) return null;
   if (!probing.hadTheirTime(state, of, event.now)) {
-    return ['helpers-before-suspicion', `${of} is suspected, and the helpers did not have their time`];
+    return ['helpers-before-suspicion', `${of} is suspected before the helpers had time to probe it`];
   }
   const watch = state.watches[of];
   if (watch === undefined || probing.isCutOff(of)) return null;
   const silenceMs = probing.silenceMs(of);
   const { acceptablePauseMs, suspectPhiTenths } = state.options;
-  // A ms more, for timers keep to whole ones.
+  // Allow one extra millisecond, because timers are rounded.
   const reached = phi(silenceMs - acceptablePauseMs + 1, watch.rhythm);
   if (10 * reached >= suspectPhiTenths - 0.01) return null;
   const why = `${of} is suspected after at most ${silenceMs} ms, when phi is ${reached.toFixed(2)}`;
   return ['silence-before-suspicion', why];
 }
 
-/** The order of what can be held: by incarnation, then by weight. */
+/** Returns whether `one` supersedes `other`, comparing incarnation numbers first and then statuses. */
 function isHigher(one: Held, other: Held): boolean {
   const weight = ({ status }: Held): number => ['alive', 'suspect', 'confirmed'].indexOf(status);
   if (one.incarnation === other.incarnation) return weight(one) > weight(other);
@@ -224,14 +230,14 @@ function checkIncarnation(memory: Memory, { incarnation }: DetectorState): Found
   const isFirst = !memory.hasSpoken && current > 0;
   const lowest = isFirst ? memory.usedBefore + 1 : memory.used;
   if (current > 0 && current < lowest) {
-    return ['incarnation-rises', `it is in incarnation ${current}, and was in ${memory.used}`];
+    return ['incarnation-rises', `it uses incarnation ${current} after using ${memory.used}`];
   }
   if (current > 0) memory.hasSpoken = true;
   memory.used = Math.max(memory.used, current);
   if (current <= memory.reservedLimit) return null;
   return [
     'incarnation-needs-disk',
-    `incarnation ${current} is in use, and reserved are ${memory.reservedLimit}`,
+    `incarnation ${current} is in use, but only ${memory.reservedLimit} is reserved`,
   ];
 }
 
@@ -252,7 +258,7 @@ function checkSent(
       const update = `${node} ${status} ${incarnation}`;
       const times = (sent.get(update) ?? 0) + 1;
       sent.set(update, times);
-      if (times > most) return ['bounded-dissemination', `${update} goes on ${times} messages of ${most}`];
+      if (times > most) return ['bounded-dissemination', `${update} was sent on ${times} messages, but the limit is ${most}`];
     }
   }
   return null;
@@ -268,12 +274,12 @@ function checkTold(
     const { type, node } = effect.output as Suspicion;
     const isSuspected = type === 'suspect';
     if ((told.get(node) ?? false) === isSuspected)
-      return ['indications-alternate', `${type} of ${node} again`];
+      return ['indications-alternate', `${type} was indicated twice in a row for ${node}`];
     told.set(node, isSuspected);
   }
   for (const [node, { isSuspected, status }] of Object.entries(state.members)) {
     if (isSuspected !== (told.get(node) ?? false))
-      return ['indications-alternate', `${node}: not as indicated`];
+      return ['indications-alternate', `the state of ${node} does not match the last indication`];
     if (isSuspected && status === 'alive') return ['indications-alternate', `${node} is alive and suspected`];
     if (!isSuspected && status === 'confirmed')
       return ['indications-alternate', `${node} is confirmed and trusted`];
@@ -296,10 +302,10 @@ function checkHearsay(
     const watch = state.watches[node];
     const silenceMs =
       watch === undefined ? now - (verdicts.get(node)?.since ?? now) : probing.silenceMs(node);
-    // A ms more, for timers keep to whole ones.
+    // Allow one extra millisecond, because timers are rounded.
     const reached = phi(silenceMs + 1, (watch ?? newWatch(now, state.options)).rhythm);
     if (10 * reached >= state.options.probePhiTenths - 0.01) continue;
-    return ['hearsay-needs-silence', `${node} is suspected on hearsay after ${silenceMs} ms of own silence`];
+    return ['hearsay-needs-silence', `${node} is suspected on another node’s report after only ${silenceMs} ms of local silence`];
   }
   return null;
 }
@@ -308,10 +314,10 @@ function checkCaps({ watches, retried, members, options }: DetectorState): Found
   const { watchedMax, windowSize, helpers } = options;
   const watched = Object.values(watches);
   if (watched.length > watchedMax) return ['caps', `${watched.length} are watched`];
-  if (retried.length > watchedMax) return ['caps', `${retried.length} are tried again`];
+  if (retried.length > watchedMax) return ['caps', `${retried.length} are being retried`];
   if (Object.keys(members).length > membersMax) return ['caps', `${Object.keys(members).length} members`];
   for (const { intervals, probe } of watched) {
-    if (intervals.length > windowSize) return ['caps', `a window of ${intervals.length}`];
+    if (intervals.length > windowSize) return ['caps', `a sampling window has ${intervals.length} intervals`];
     if (probe !== null && probe.asked.length > helpers) return ['caps', `${probe.asked.length} helpers`];
   }
   return null;

@@ -2,19 +2,19 @@ import { describe, expect, it } from 'vitest';
 import { ping, response, TestDetector } from './testing/index.js';
 
 const { settled } = TestDetector;
-/** φ is 1 after 628.2 ms of silence, and 8, with the pause that is acceptable, after 1561.2. */
+/** φ reaches 1 after 628.2 ms of silence. It reaches 8 after 1561.2 ms, including the acceptable pause. */
 const doubtMs = 629;
 const suspectMs = 1_562;
 
-/** The helpers that were asked for `b` since the last time. */
+/** Returns the helpers that were asked to probe `b` since the last call. */
 function askedForB(node: TestDetector): string[] {
   const requests = node.sent('pingReq').filter(({ message }) => message.target === 'b');
   node.forget();
   return requests.map(({ to }) => to).sort();
 }
 
-describe('a silence', () => {
-  it('goes from doubt to confirmation, each step when it is due', () => {
+describe('a silent node', () => {
+  it('is probed, suspected and confirmed at the expected times', () => {
     const node = settled(['b', 'c']);
     node.answering.delete('b');
     expect(node.timeline(suspectMs + 5_100)).toEqual([
@@ -26,7 +26,7 @@ describe('a silence', () => {
     ]);
   });
 
-  it('of whom others suspect is judged all the same, and asked about no longer than any other', () => {
+  it('is still probed on the usual schedule when another node has reported it as suspect', () => {
     const node = settled(['b', 'c']);
     node.answering.delete('b');
     node.hear('c', ping(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] }));
@@ -39,7 +39,7 @@ describe('a silence', () => {
     ]);
   });
 
-  it('that has lasted makes others believed at once', () => {
+  it('is suspected immediately on another node’s report if it has already been silent long enough', () => {
     const node = settled(['b', 'c']);
     node.answering.delete('b');
     node.pass(doubtMs);
@@ -48,7 +48,7 @@ describe('a silence', () => {
   });
 });
 
-it('a suspicion stands when others accuse the node in a later incarnation, though it was heard in the earlier one', () => {
+it('keeps a suspicion when another node reports the suspect at a higher incarnation number', () => {
   const node = settled(['b', 'c']);
   node.answering.delete('b');
   node.pass(suspectMs);
@@ -57,15 +57,15 @@ it('a suspicion stands when others accuse the node in a later incarnation, thoug
   expect(node.indicated()).toEqual(['suspect b']);
 });
 
-it('a node that is alone waits for nobody: it has no timer but that of its heartbeats', () => {
+it('sets only the heartbeat timer when there are no other members', () => {
   const node = TestDetector.begun([]);
   node.pass(2_000);
   const timers = node.effects.flatMap((effect) => (effect.type === 'setTimer' ? [effect.timer] : []));
   expect(new Set(timers)).toEqual(new Set(['heartbeat']));
 });
 
-describe('the end of a link', () => {
-  it('makes the same helpers be asked again and again, and is a suspicion after their time', () => {
+describe('a closed link', () => {
+  it('triggers repeated probes through the same helpers, and a suspicion when they time out', () => {
     const node = settled(['b', 'c', 'd', 'e', 'f'], { helpers: 1 });
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
@@ -77,7 +77,7 @@ describe('the end of a link', () => {
     ]);
   });
 
-  it('is the same when a link can not be made, and is not put off when that fails again', () => {
+  it('is handled like a failed connection attempt, and repeated failures do not delay the suspicion', () => {
     const node = settled(['b', 'c']);
     node.answering.delete('b');
     for (let ms = 0; ms < 300; ms += 50) {
@@ -88,7 +88,7 @@ describe('the end of a link', () => {
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
-  it('before the node has begun is remembered', () => {
+  it('is recorded even before the detector has started', () => {
     const node = new TestDetector(['b', 'c', 'd'], { helpers: 16 });
     node.event({ type: 'peerDown', peer: 'c' });
     node.persisted();
@@ -97,8 +97,8 @@ describe('the end of a link', () => {
   });
 });
 
-describe('helpers', () => {
-  it('are alive, have a link, and are not the node itself', () => {
+describe('helpers for indirect probes', () => {
+  it('chooses only connected, alive members other than the target', () => {
     const node = settled(['b', 'c', 'd', 'e', 'f'], { helpers: 16 });
     node.event({ type: 'peerUp', peer: 'stranger' });
     node.hear('f', ping(1, { updates: [{ node: 'c', status: 'suspect', incarnation: 1 }] }));
@@ -108,7 +108,7 @@ describe('helpers', () => {
     expect(askedForB(node)).toEqual(['e', 'f']);
   });
 
-  it('that have refused are asked no more, and others only once those asked have no link', () => {
+  it('does not ask a failed helper again, and picks new helpers only once the old ones disconnect', () => {
     const node = settled(['b', 'c', 'd', 'e', 'f'], { helpers: 2 });
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
@@ -123,7 +123,7 @@ describe('helpers', () => {
     expect(askedForB(node)).toEqual(['c', 'd', 'e', 'f'].filter((one) => ![first, second].includes(one)));
   });
 
-  it('refuse once each, when they were asked, and about this silence', () => {
+  it('counts a failure only once, only from a helper that was asked, and only for the current probe', () => {
     const node = settled(['b', 'c', 'd', 'e'], { helpers: 2 });
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });

@@ -13,10 +13,13 @@ import {
 import { judgeTimer, type Step } from './step.js';
 import { drawSome } from './watching.js';
 
-/** Rounds in the helpers' time after a link has ended: its end reaches them one by one. */
+/**
+ * Number of probe rounds within the indirect timeout after a link closes. Helpers notice the failure at
+ * different times.
+ */
 const urgentRounds = 4;
 
-/** Looks at every silence and every suspicion, and sets the timer for the next that will have to be looked at. */
+/** Re-evaluates all watched and suspected nodes, and sets the timer for the next deadline. */
 export function judge(step: Step): void {
   const { state } = step;
   for (const [node, member, watch] of judged(state)) judgeSilence(step, node, member, watch);
@@ -28,7 +31,10 @@ export function judge(step: Step): void {
   setJudgeTimer(step);
 }
 
-/** Whom this node watches, and has not suspected by itself: what others say does not end its own judgement. */
+/**
+ * Returns the watched nodes that this node does not yet suspect on its own evidence. It keeps evaluating
+ * those that only other nodes suspect.
+ */
 function judged({ watches, members }: DetectorState): [NodeId, Member, Watch][] {
   return Object.entries(watches).flatMap(([node, watch]) => {
     const member = members[node];
@@ -40,7 +46,7 @@ function suspects({ members }: DetectorState): [NodeId, Member][] {
   return Object.entries(members).filter(([, { status }]) => status === 'suspect');
 }
 
-/** The end of a link is reason enough to ask helpers: no silence need be waited for. */
+/** Starts an urgent indirect probe when a watched node's link closes, without waiting for silence. */
 export function onLinkLost({ state, now }: Step, node: NodeId): void {
   const watch = state.watches[node];
   if (watch === undefined) return;
@@ -49,13 +55,15 @@ export function onLinkLost({ state, now }: Step, node: NodeId): void {
   watch.probe.nextRoundAt = now;
 }
 
-/** The probe that a helper's answer belongs to; null when it was about an earlier silence. */
+/**
+ * Returns the probe to which a helper's response belongs, or null if the response is for an earlier probe.
+ */
 export function probeOf({ watches }: DetectorState, node: NodeId, sequence: number): Probe | null {
   const probe = watches[node]?.probe ?? null;
   return probe !== null && sequence > probe.after ? probe : null;
 }
 
-/** A helper has no link to the node either. */
+/** Records that a helper has no link to the probed node either. */
 export function onRefused({ asked, refused }: Probe, helper: NodeId): void {
   if (asked.includes(helper) && !refused.includes(helper)) refused.push(helper);
 }
@@ -70,11 +78,15 @@ function judgeSilence(step: Step, node: NodeId, member: Member, watch: Watch): v
   if (!isLost(state, watch, probe, now)) return;
   const { incarnation } = member;
   learn(step, { node, status: 'suspect', incarnation }, true);
-  // Where others have said so before, this is no news, and yet its own.
+  // If other nodes already suspect it, `applyUpdate` changes nothing, so mark the suspicion as this node's
+  // own here.
   member.isOwnSuspicion = true;
 }
 
-/** Silent for too long, or cut off, and none of the helpers has reached it though they had their time, or none can. */
+/**
+ * Returns whether to suspect a node: it has been silent too long or its link has closed, and the helpers have
+ * either timed out or all failed to reach it.
+ */
 function isLost(state: DetectorState, watch: Watch, probe: Probe, now: number): boolean {
   if (!probe.isUrgent && now < watch.heardAt + suspectAfterMs(state, watch)) return false;
   const isRefused = probe.asked.every((helper) => probe.refused.includes(helper));
@@ -86,8 +98,8 @@ function startProbe({ sequence }: DetectorState, now: number): Probe {
 }
 
 /**
- * SWIM 3.1: k others, drawn anew for each round, are asked to ping the node, which is pinged directly, too. After the end of its link
- * the same ones are asked again, since they hear of that end later.
+ * Runs one probe round: pings the node and asks k random helpers to ping it too (SWIM section 3.1). After a
+ * link closes, the same helpers are asked again, because they may notice the failure later.
  */
 function askHelpers(step: Step, node: NodeId, probe: Probe): void {
   const { state, now } = step;
@@ -107,7 +119,9 @@ function setJudgeTimer({ state, now, effects }: Step): void {
   effects.push({ type: 'setTimer', timer: judgeTimer, afterMs: Math.ceil(next - now) });
 }
 
-/** When a silence, a probe or a suspicion changes what is to be done, unless a message comes first. */
+/**
+ * Returns the times at which a silence, probe or suspicion must be re-evaluated if no message arrives first.
+ */
 function dues(state: DetectorState): number[] {
   const ofSilences = judged(state).flatMap(([, , watch]) => {
     const { heardAt, probe } = watch;
@@ -122,7 +136,7 @@ function dues(state: DetectorState): number[] {
   return [...ofSilences, ...ofSuspicions];
 }
 
-/** A second accuser does not extend the time in which a suspicion can be refuted. */
+/** Returns the time at which a suspicion is confirmed. A second node's suspicion does not extend it. */
 function confirmAt({ options }: DetectorState, { since }: Member): number {
   return since + options.confirmAfterMs;
 }

@@ -3,19 +3,19 @@ import { TestCluster } from './testing/index.js';
 
 const minute = 60_000;
 
-/** Nobody suspects anybody, and has not since then. */
+/** Expects that no node currently suspects another, and that none has since the given time. */
 function expectPeace(cluster: TestCluster, since = 0): void {
   expect(cluster.suspicions()).toEqual([]);
   expect(cluster.said.filter(({ at, type }) => at > since && type === 'suspect')).toEqual([]);
 }
 
-describe('who lives', () => {
-  it('and reaches others through one node alone is accused by nobody for long', () => {
+describe('a running node', () => {
+  it('is not suspected for long if it can reach the others only through one node', () => {
     const cluster = new TestCluster(6, { lambda: 1 });
     const [, ...leaves] = cluster.nodes;
     cluster.cutAll(leaves, leaves);
     cluster.pass(minute / 2);
-    // Whoever is suspected for a moment, as chance draws the helpers, refutes.
+    // The random choice of helpers can cause brief suspicions, which are then refuted.
     const lasting = new Set(cluster.suspicions());
     for (let i = 0; i < 15; i++) {
       cluster.pass(2_000);
@@ -25,7 +25,7 @@ describe('who lives', () => {
     expect([...lasting]).toEqual([]);
   });
 
-  it('is not suspected on the word of one who was cut off', () => {
+  it('is not suspected because of reports from a node that was partitioned', () => {
     for (const cutOffMs of [6_500, 30_000]) {
       const cluster = new TestCluster(6, { watchedMax: 3 });
       const [one = '', ...others] = cluster.nodes;
@@ -43,7 +43,7 @@ describe('who lives', () => {
     }
   });
 
-  it('was frozen for an hour, and is trusted again at once, accusing nobody', () => {
+  it('is trusted again promptly after being frozen for an hour, and suspects no other node', () => {
     const cluster = new TestCluster(4, { heartbeatMs: 10_000, intervalMaxMs: 20_000 });
     cluster.freeze('n4', 60 * minute);
     cluster.pass(60 * minute - 1);
@@ -54,7 +54,7 @@ describe('who lives', () => {
   });
 
   it.each(['deaf', 'mute'])(
-    'is %s for minutes, and nobody else is suspected for it; then all trust each other again',
+    'that is %s for minutes causes no suspicions among the others, and is trusted again after healing',
     (what) => {
       const cluster = new TestCluster(4);
       const others = ['n1', 'n2', 'n3'];
@@ -62,7 +62,7 @@ describe('who lives', () => {
       else cluster.cutAll(['n4'], others);
       cluster.pass(2 * minute);
       expect(cluster.said.filter(({ by, of }) => by !== 'n4' && of !== 'n4')).toEqual([]);
-      // They have refuted once at most: what it goes on saying is outdated.
+      // The other nodes have refuted at most once, because the faulty node's later reports are outdated.
       for (const node of others) expect(cluster.state(node).incarnation.current).toBeLessThanOrEqual(2);
       cluster.heal();
       const healedAt = cluster.now;

@@ -16,7 +16,7 @@ const update = fc.record({
   incarnation: fc.integer({ min: 1, max: 4 }),
 });
 
-/** What `a` holds of the others when `e` has told it this. */
+/** Returns the statuses that `a` records for the other nodes after `e` sends it these updates. */
 function told(updates: readonly Update[]): string[] {
   const node = TestDetector.begun(['b', 'c', 'd', 'e']);
   node.answering.clear();
@@ -24,7 +24,7 @@ function told(updates: readonly Update[]): string[] {
   return ['b', 'c', 'd'].map((other) => node.verdict(other));
 }
 
-describe('verdicts (SWIM 4.2)', () => {
+describe('status updates (SWIM section 4.2)', () => {
   it.each([
     ['suspect 3', 'alive 3', true],
     ['suspect 3', 'alive 4', false],
@@ -32,7 +32,7 @@ describe('verdicts (SWIM 4.2)', () => {
     ['alive 4', 'suspect 3', true],
     ['suspect 3', 'confirmed 3', false],
     ['suspect 4', 'suspect 3', true],
-    // Beyond the paper: the same node is back.
+    // Unlike in the paper, a node that is confirmed as failed can return.
     ['alive 4', 'confirmed 3', true],
     ['alive 3', 'confirmed 3', false],
   ])('%s overrides %s: %s', (news, known, expected) => {
@@ -43,7 +43,7 @@ describe('verdicts (SWIM 4.2)', () => {
     expect(overrides(read(news), read(known))).toBe(expected);
   });
 
-  it('are in one order: of two different ones exactly one overrides the other', () => {
+  it('orders statuses totally: of two different ones, exactly one overrides the other', () => {
     fc.assert(
       fc.property(verdict, verdict, (one, other) => {
         const isSame = one.status === other.status && one.incarnation === other.incarnation;
@@ -52,7 +52,7 @@ describe('verdicts (SWIM 4.2)', () => {
     );
   });
 
-  it('come to the same in whatever order, and however often, they are told', () => {
+  it('reaches the same statuses regardless of the order or repetition of updates', () => {
     const shuffled = fc
       .array(update, { maxLength: 8 })
       .chain((updates) =>
@@ -70,20 +70,20 @@ describe('verdicts (SWIM 4.2)', () => {
   });
 });
 
-describe('members', () => {
-  it('are those that the run begins with, and all who speak or are spoken of', () => {
+describe('membership', () => {
+  it('includes the initial nodes and any node that sends a message or is reported as alive', () => {
     const node = TestDetector.begun(['b']);
     node.hear('c', ping(0, { updates: [{ node: 'd', status: 'alive', incarnation: 2 }] }));
     expect(['b', 'c', 'd'].map((other) => node.verdict(other))).toEqual(['alive 1', 'alive 1', 'alive 2']);
   });
 
-  it('do not become those who are spoken of as dead', () => {
+  it('does not add an unknown node that is reported as suspect', () => {
     const node = TestDetector.begun(['b']);
     node.hear('b', ping(0, { updates: [{ node: 'd', status: 'suspect', incarnation: 2 }] }));
     expect(node.verdict('d')).toBe('unknown');
   });
 
-  it('are bounded, whoever is invented', () => {
+  it('limits the members and watches when a peer reports many invented nodes', () => {
     const node = TestDetector.begun(['b']);
     for (let i = 0; i < 400; i++) {
       node.hear('b', ping(0, { updates: [{ node: `x${i}`, status: 'alive', incarnation: 1 }] }));
@@ -92,7 +92,7 @@ describe('members', () => {
     expect(Object.keys(node.state.watches)).toHaveLength(11);
   });
 
-  it('that are suspected are shown as far as a screen reads, whoever is invented', () => {
+  it('truncates the displayed list of suspects when a peer reports many invented nodes', () => {
     const node = TestDetector.begun(['b']);
     for (let i = 0; i < 255; i++) {
       const invented = { node: `${i}`.padStart(64, 'x'), incarnation: 1 };
@@ -104,7 +104,7 @@ describe('members', () => {
     expect(shown).toMatch(/^x+\d+( x+\d+){60,}$/);
   });
 
-  it('are shown in order, those that are suspected, and those that are given up', () => {
+  it('displays the suspected and confirmed members in sorted order', () => {
     const node = TestDetector.begun(['n10', 'n9', 'n2', 'n1']);
     for (const gone of ['n10', 'n2']) node.answering.delete(gone);
     node.pass(8_000);
@@ -114,7 +114,7 @@ describe('members', () => {
     expect(detail).toMatchObject({ suspected: 'n1 n10 n2', confirmed: 'n10 n2', members: 4, watched: 2 });
   });
 
-  it('that are gone make room, whoever has been gone for longest first, and nobody who has a link', () => {
+  it('evicts the longest-failed disconnected member when the table is full, never a connected one', () => {
     const others = Array.from({ length: 255 }, (_, i) => `n${i + 1}`);
     const node = TestDetector.begun(others, { watchedMax: 1, confirmAfterMs: 100 });
     for (const gone of ['n7', 'n5', 'n3']) {

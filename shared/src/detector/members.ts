@@ -15,15 +15,19 @@ import { type Step, sendsOf } from './step.js';
 import { chooseWatched, unwish } from './watching.js';
 
 /**
- * SWIM 4.2, with one change: a confirmed suspicion gives way to a higher incarnation, too, since a tab that was frozen, or closed
- * and opened again, is the same node. So verdicts are ordered, and what a node holds is the highest that it was told.
+ * Returns whether an update overrides a member's recorded status (SWIM section 4.2). Unlike in the paper, a
+ * higher incarnation also overrides a confirmed failure, because a frozen or reopened tab is still the same
+ * node. Statuses are thus totally ordered, and a node keeps the highest that it has received.
  */
 export function overrides(news: Verdict, known: Pick<Member, 'status' | 'incarnation'>): boolean {
   if (news.incarnation !== known.incarnation) return news.incarnation > known.incarnation;
   return news.status === 'suspect' && known.status === 'alive';
 }
 
-/** Takes in what is said of a node: by itself (`alive`), by another, or by this node's own watch (`isOwn`). */
+/**
+ * Applies a status update for a node. It may come from that node, from another node, or from this node's own
+ * detection (`isOwn`).
+ */
 export function learn(step: Step, update: Update, isOwn = false): void {
   const { state, now } = step;
   const { node, status, incarnation } = update;
@@ -45,11 +49,11 @@ export function learn(step: Step, update: Update, isOwn = false): void {
   if (status === 'alive' && watch !== undefined) restart(watch, now);
   if (was === 'confirmed') chooseWatched(step);
   tell(step, node, member);
-  // The accused hears of it at once, from whoever has just been told.
+  // Ping the suspect immediately, so that it learns of the suspicion and can refute it.
   if (status === 'suspect' && !isOwn) ping(step, node, 0);
 }
 
-/** SWIM 4.2: the suspicion was not refuted in time. */
+/** Confirms a member as failed because it did not refute the suspicion in time (SWIM section 4.2). */
 export function confirm(step: Step, node: NodeId, member: Member): void {
   member.status = 'confirmed';
   note(step, 'node-confirmed', { node, incarnation: member.incarnation });
@@ -57,7 +61,10 @@ export function confirm(step: Step, node: NodeId, member: Member): void {
   tell(step, node, member);
 }
 
-/** A node that speaks, or is said to live, becomes a member; null where there is no room. The dead are no news to anybody. */
+/**
+ * Adds a node that is reported as alive to the members. Returns null if the node is reported as suspect or
+ * the member table is full.
+ */
 function join(step: Step, { node, status }: Update): Member | null {
   const { members } = step.state;
   if (status !== 'alive') return null;
@@ -69,8 +76,9 @@ function join(step: Step, { node, status }: Update): Member | null {
 }
 
 /**
- * Forgets the node that has been gone for longest. The instances above are told to trust it, since this one holds nothing against it
- * any more; they know that it has no link. A node with a link, such as a frozen tab, is not forgotten.
+ * Evicts the member that has been failed and disconnected for longest, and returns whether there was one. It
+ * indicates `trust` for that member to clear the suspicion, since upper layers know that it has no link. A
+ * connected member, such as a frozen tab, is never evicted.
  */
 function forgetOneGone(step: Step): boolean {
   const { state, effects } = step;
@@ -87,7 +95,7 @@ function forgetOneGone(step: Step): boolean {
   return true;
 }
 
-/** Indicates a change of what the instances above hold of a node. */
+/** Emits a `suspect` or `trust` indication if the member's suspicion state has changed. */
 export function tell(step: Step, node: NodeId, member: Member): void {
   const isSuspected = mustSuspect(step, node, member);
   if (isSuspected === member.isSuspected) return;
@@ -101,15 +109,19 @@ export function tell(step: Step, node: NodeId, member: Member): void {
 }
 
 /**
- * Hearsay alone is no reason: a tab that hears nobody would else make everybody suspect everybody. It counts once this node has heard
- * nothing itself for a while, or its own link has ended, or nobody has refuted in time.
+ * Returns whether upper layers should suspect the member. Another node's report is not enough, because one
+ * isolated tab would then make every node suspect all others. A report counts once the member is also silent
+ * or disconnected here, or has not refuted it in time.
  */
 function mustSuspect({ state, now }: Step, node: NodeId, { status, isOwnSuspicion }: Member): boolean {
   if (status !== 'suspect' || isOwnSuspicion) return status !== 'alive';
   return state.watches[node]?.probe?.isUrgent === true || now >= believedAt(state, node);
 }
 
-/** Hearsay is believed after as long a silence as helpers are asked after. A node that was not watched is silent from then on. */
+/**
+ * Returns the time at which another node's suspicion of a member is accepted, which is after the same silence
+ * that starts an indirect probe. For an unwatched member, the silence is measured from the report.
+ */
 export function believedAt(state: DetectorState, node: NodeId): number {
   const watch = state.watches[node] ?? newWatch(state.members[node]?.since ?? 0, state.options);
   return watch.heardAt + probeAfterMs(state, watch);

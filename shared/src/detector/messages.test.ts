@@ -16,32 +16,32 @@ const messages = [
   response(4, 'x'.repeat(64), false),
 ];
 
-describe('a message of the detector', () => {
-  it.each(messages)('is read as it was written: $type', (message) => {
+describe('failure detector messages', () => {
+  it.each(messages)('parses a $type message unchanged', (message) => {
     expect(parseDetectorMessage(message)).toEqual(message);
     expect(isDetectorMessage(message)).toBe(true);
   });
 
   it.each([
-    ['another type', { ...ping(1), type: 'pong' }],
-    ['a field too many', { ...ping(1), more: 1 }],
+    ['an unknown type', { ...ping(1), type: 'pong' }],
+    ['an extra field', { ...ping(1), more: 1 }],
     ['a negative sequence', ping(-1)],
-    ['a text', 'ping'],
-    ['an incarnation beyond all counters', ping(1, { incarnation: 2 ** 53 })],
-    ['a status that there is not', ping(1, { updates: [{ ...update, status: 'dead' as 'alive' }] })],
-    ['an id that is a key of every object', pingReq(1, '__proto__')],
+    ['a string body', 'ping'],
+    ['an incarnation above the counter limit', ping(1, { incarnation: 2 ** 53 })],
+    ['an unknown status', ping(1, { updates: [{ ...update, status: 'dead' as 'alive' }] })],
+    ['the id __proto__', pingReq(1, '__proto__')],
     ['an id that is too long', pingReq(1, 'x'.repeat(65))],
     ['too many updates', ping(1, { updates: Array.from({ length: updatesReadMax + 1 }, () => update) })],
-    ['no object', null],
-  ])('is refused with %s', (_, given) => {
+    ['a null body', null],
+  ])('rejects a message with %s', (_, given) => {
     expect(() => parseDetectorMessage(given)).toThrow(DetectorMessageError);
   });
 
-  it('is refused with the name of the first field that is wrong', () => {
+  it('names the first invalid field in the error', () => {
     expect(() => parseDetectorMessage({ ...ping(-1), accuses: -1 })).toThrow(/^ping.sequence: /);
   });
 
-  it('is shown with what it says of others', () => {
+  it('describes each message type, including its piggybacked updates', () => {
     expect(
       messages.map(describeDetectorMessage).map(({ kind, answer, summary }) => [kind, answer, summary]),
     ).toEqual([

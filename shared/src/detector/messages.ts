@@ -2,20 +2,22 @@ import * as v from 'valibot';
 import { CounterSchema, type MessageInfo, type NodeId } from '../core/index.js';
 
 /**
- * What nodes say of each other; at equal incarnations `suspect` outweighs `alive` (SWIM 4.2). Nobody says that a suspicion is confirmed:
- * a node that was cut off has confirmed everybody, and nobody had a chance to refute.
+ * The statuses that nodes gossip about each other. At equal incarnation numbers `suspect` overrides `alive`
+ * (SWIM section 4.2). Confirmations are never gossiped, because a partitioned node confirms all others
+ * without giving them a chance to refute.
  */
 export const statuses = ['alive', 'suspect'] as const;
 export type Status = (typeof statuses)[number];
 
-/** What is said of a node. The incarnation is that node's own: nobody else raises it. */
+/** A member's status at an incarnation number. Only the member itself can raise that number. */
 export type Verdict = { readonly status: Status; readonly incarnation: number };
-/** A verdict that travels. */
+/** A status report about a named node, as piggybacked on messages. */
 export type Update = Verdict & { readonly node: NodeId };
 
 /**
- * What every message carries. `incarnation` says that its sender is alive in it. `accuses` is the incarnation in which the sender
- * suspects the receiver, which can then refute; null when it does not. `updates` are others' news, piggybacked (SWIM 4.1).
+ * The fields that every detector message carries. `incarnation` is the sender's own number. `accuses` is the
+ * incarnation number at which the sender suspects the receiver, or null if it does not. `updates` are
+ * piggybacked reports about other nodes (SWIM section 4.1).
  */
 type Carried = {
   readonly incarnation: number;
@@ -23,26 +25,35 @@ type Carried = {
   readonly updates: readonly Update[];
 };
 
-/** Answered by `ack`. `onBehalfOf`: for whom a helper asks; null when for itself. Sequence 0 is no heartbeat. */
+/**
+ * SWIM's PING, answered by an `ack`. `onBehalfOf` is the node that requested an indirect probe, or null for a
+ * direct one. Sequence number 0 marks a ping that is not a heartbeat.
+ */
 export type Ping = Carried & {
   readonly type: 'ping';
   readonly sequence: number;
   readonly onBehalfOf: NodeId | null;
 };
-/** Repeats what it answers. */
+/** SWIM's ACK, which echoes the `sequence` and `onBehalfOf` of the ping that it answers. */
 export type Ack = Carried & {
   readonly type: 'ack';
   readonly sequence: number;
   readonly onBehalfOf: NodeId | null;
 };
-/** Asks a helper to ping `target` (SWIM 3.1). `held`: what the sender holds of the target, for a helper that knows better. */
+/**
+ * SWIM's PING-REQ, which asks a helper to ping `target` (section 3.1). `held` is the sender's recorded status
+ * for the target.
+ */
 export type PingReq = Carried & {
   readonly type: 'pingReq';
   readonly sequence: number;
   readonly target: NodeId;
   readonly held: Verdict;
 };
-/** `reached` is true when the target has answered, false when the helper has no link to it. `held`: what the helper holds of it. */
+/**
+ * A helper's answer to a PING-REQ. `reached` is true if the target answered and false if the helper has no
+ * link to it. `held` is the helper's recorded status for the target.
+ */
 export type PingReqResponse = Carried & {
   readonly type: 'pingReqResponse';
   readonly sequence: number;
@@ -53,9 +64,11 @@ export type PingReqResponse = Carried & {
 
 export type DetectorMessage = Ping | Ack | PingReq | PingReqResponse;
 
-/** The letters of a node's id. What every object has under a name, like `constructor`, is no member and overrides nothing. */
-const nodeId = v.pipe(v.string(), v.regex(/^[a-z0-9-]{1,64}$/i, 'no id of a node'));
-/** As many as options allow to send. */
+/**
+ * Schema of a node id. An id that matches an Object property, such as `constructor`, never becomes a member.
+ */
+const nodeId = v.pipe(v.string(), v.regex(/^[a-z0-9-]{1,64}$/i, 'invalid node id'));
+/** Maximum number of updates in a received message. It equals the largest value that the options allow. */
 export const updatesReadMax = 32;
 
 const verdict = { status: v.picklist(statuses), incarnation: CounterSchema };
@@ -96,16 +109,16 @@ const schemas = {
   }),
 } satisfies { readonly [type in DetectorMessage['type']]: v.GenericSchema<unknown, DetectorMessage> };
 
-/** A frame's body that is no message of the detector's. */
+/** Thrown when a received message is not a valid failure detector message. */
 export class DetectorMessageError extends Error {
   override readonly name = 'DetectorMessageError';
 }
 
-/** Checks a decoded frame's body. Throws `DetectorMessageError` with the reason when it is no message of the detector's. */
+/** Validates a decoded message. Throws a `DetectorMessageError` with the reason if it is invalid. */
 export function parseDetectorMessage(given: unknown): DetectorMessage {
   const type = typeof given === 'object' && given !== null && 'type' in given ? given.type : undefined;
   if (typeof type !== 'string' || !isMessageType(type)) {
-    throw new DetectorMessageError(`a message of the detector has a type it knows, not ${String(type)}`);
+    throw new DetectorMessageError(`unknown detector message type: ${String(type)}`);
   }
   const parsed = v.safeParse<v.GenericSchema<unknown, DetectorMessage>>(schemas[type], given, {
     abortEarly: true,
@@ -119,12 +132,12 @@ function isMessageType(type: string): type is DetectorMessage['type'] {
   return Object.hasOwn(schemas, type);
 }
 
-/** Whether a message of a union is the detector's: a protocol that stands on it tells its own apart. */
+/** Returns whether a message belongs to the failure detector, as opposed to the protocol that uses it. */
 export function isDetectorMessage(message: { readonly type: string }): message is DetectorMessage {
   return isMessageType(message.type);
 }
 
-/** What the screen shows of a message. */
+/** Summarises a detector message for display in the UI. */
 export function describeDetectorMessage(message: DetectorMessage): MessageInfo {
   const { type, sequence, incarnation, accuses, updates } = message;
   const summary = {

@@ -6,7 +6,7 @@ import { parseDetectorOptions, ranges } from './options.js';
 
 const defaults = parseDetectorOptions({}) as { readonly [name: string]: number };
 
-describe('options of the detector', () => {
+describe('failure detector options', () => {
   it.each([
     [{ heartbeat: 5 }, 'no option "heartbeat"'],
     [{ heartbeatMs: 0 }, 'heartbeatMs must be a whole number from 20 to 10000'],
@@ -15,11 +15,11 @@ describe('options of the detector', () => {
     [{ heartbeatMs: 500.5 }, 'heartbeatMs must be a whole number'],
     [[], 'Options must be an object'],
     ['fast', 'Options must be an object'],
-  ])('%j is refused: %s', (given, message) => {
+  ])('rejects %j with the error: %s', (given, message) => {
     expect(() => parseDetectorOptions(given)).toThrow(message);
   });
 
-  it('have other defaults where the protocol above says so', () => {
+  it('uses the defaults supplied by the enclosing protocol', () => {
     const own = { watchedMax: 3, rotateMs: 9_000 };
     expect(parseDetectorOptions({ watchedMax: 4 }, own)).toEqual({
       ...defaults,
@@ -30,7 +30,7 @@ describe('options of the detector', () => {
       expect(parseDetectorOptions(nothing, own)).toEqual({ ...defaults, ...own });
   });
 
-  it('are listed in the README, each with its default and range', () => {
+  it('lists each option in the README with its default and range', () => {
     const readme = readFileSync(new URL('README.md', import.meta.url), 'utf8');
     for (const [name, value] of Object.entries(defaults)) {
       const row = readme.split('\n').find((line) => line.startsWith(`| \`${name}\` | ${value} |`));
@@ -42,7 +42,7 @@ describe('options of the detector', () => {
     }
   });
 
-  it('are drawn for seeds over all that may be given, the ends included', () => {
+  it('samples each option over its full range, including both ends', () => {
     const drawn = Array.from({ length: 2_000 }, (_, seed) => drawDetectorOptions(seedRandom(seed)));
     for (const [name, [, min, max]] of Object.entries(ranges)) {
       const values = drawn.map((options) => options[name as keyof typeof ranges]);

@@ -1,43 +1,58 @@
 import { type InstanceName, OptionsError } from '../core/index.js';
 
-/** By what name protocols are advised to have it; nothing depends on it. */
+/** The conventional instance name for the failure detector. The detector itself does not depend on it. */
 export const detectorName: InstanceName = 'detector';
 
-/** Times are in ms of the lab's clock. A field's name is its unit's. */
+/**
+ * Options of the failure detector. Durations are in milliseconds of cluster time, and each field's name
+ * includes its unit.
+ */
 export type DetectorOptions = {
-  /** How often each watched node is pinged; its answers are the heartbeats. */
+  /** Interval between pings to each watched node. The node's ACKs serve as its heartbeats. */
   readonly heartbeatMs: number;
-  /** Heartbeat intervals that are remembered of each watched node (Hayashibara 5.1: the sampling window). */
+  /**
+   * Number of heartbeat intervals kept for each watched node (the sampling window in Hayashibara et al.,
+   * section 5.1).
+   */
   readonly windowSize: number;
-  /** The deviation is taken for no smaller: a rhythm without any jitter would else be a suspicion at its first stumble. */
+  /**
+   * Lower limit on the standard deviation of heartbeat intervals. Without it, a perfectly regular node would
+   * be suspected at its first slight delay.
+   */
   readonly deviationMinMs: number;
-  /** A longer interval counts as this long: one long silence must not make the next one hard to notice. */
+  /** Upper limit on a sampled interval, so that one long silence does not delay the detection of the next. */
   readonly intervalMaxMs: number;
-  /** φ from which on a silent node is suspected, in tenths. */
+  /** The φ threshold at which a silent node is suspected, in tenths. */
   readonly suspectPhiTenths: number;
-  /** φ from which on others are asked to reach a silent node, in tenths. */
+  /** The φ threshold at which a silent node is probed indirectly, in tenths. */
   readonly probePhiTenths: number;
-  /** How much longer than φ says a node may be silent before it is suspected: a tab collects its garbage. */
+  /**
+   * Extra silence tolerated beyond the φ threshold before a node is suspected, for example for garbage
+   * collection.
+   */
   readonly acceptablePauseMs: number;
-  /** Helpers in each round of indirect probes (SWIM 3.1: k). */
+  /** Number of helpers in each round of indirect probes (k in SWIM section 3.1). */
   readonly helpers: number;
-  /** How long helpers have until a silent node may be suspected. */
+  /** How long to wait for indirect probes before a silent node may be suspected. */
   readonly indirectTimeoutMs: number;
-  /** How long a suspicion can be refuted before it is confirmed (SWIM 4.2). */
+  /** How long a suspicion can be refuted before it is confirmed (SWIM section 4.2). */
   readonly confirmAfterMs: number;
-  /** Watched nodes; where there are no more, everybody watches everybody. */
+  /** Maximum number of nodes that each node watches. In a smaller cluster, every node watches all others. */
   readonly watchedMax: number;
-  /** Where not all are watched, one of them makes room for another this often (SWIM 4.3). */
+  /**
+   * If not all nodes are watched, the interval at which one watched node is replaced by another (SWIM section
+   * 4.3).
+   */
   readonly rotateMs: number;
-  /** An update is piggybacked on at most λ ln(n + 1) messages (SWIM 4.1). */
+  /** SWIM's λ: each update is piggybacked on at most λ ln(n + 1) messages (section 4.1). */
   readonly lambda: number;
-  /** Updates in one message. */
+  /** Maximum number of updates piggybacked on one message. */
   readonly updatesMax: number;
 };
 
 type Name = keyof DetectorOptions;
 
-/** Default and allowed range of each: the simulator tries all of it (`draw-options.ts`). */
+/** The default, minimum and maximum of each option. The simulator samples from these ranges. */
 export const ranges: { readonly [name in Name]: readonly [byDefault: number, min: number, max: number] } = {
   heartbeatMs: [500, 20, 10_000],
   windowSize: [100, 2, 1_000],
@@ -56,8 +71,8 @@ export const ranges: { readonly [name in Name]: readonly [byDefault: number, min
 };
 
 /**
- * Checks what a user gave and fills in defaults, `ownDefaults` being those of the protocol that stands on it. Throws
- * `OptionsError` with what to do.
+ * Validates user-supplied options and fills in defaults, preferring the calling protocol's `ownDefaults`.
+ * Throws an `OptionsError` that explains how to fix invalid options.
  */
 export function parseDetectorOptions(
   given: unknown,
@@ -96,7 +111,7 @@ function checkTogether({
   }
   if (probePhiTenths > suspectPhiTenths) {
     throw new OptionsError(
-      'probePhiTenths must not be above suspectPhiTenths: others are asked before a node is suspected.',
+      'probePhiTenths must not be above suspectPhiTenths, because a node is probed indirectly before it is suspected.',
     );
   }
 }

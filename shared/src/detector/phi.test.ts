@@ -10,7 +10,7 @@ const rhythm = fc.record({
 });
 const silence = fc.double({ min: 0, max: 100_000, noNaN: true });
 
-describe('φ', () => {
+describe('the suspicion level φ', () => {
   it.each([
     [0, 0.30103],
     [1.2815516, 1],
@@ -18,11 +18,11 @@ describe('φ', () => {
     [5.6120012, 8],
     [-2, 0.00999],
     [-30, 0],
-  ])('at %d deviations above the mean is %d, as tables of the normal distribution say', (z, expected) => {
+  ])('at %d standard deviations above the mean is %d, matching normal distribution tables', (z, expected) => {
     expect(phi(1_000 + 100 * z, { meanMs: 1_000, deviationMs: 100 })).toBeCloseTo(expected, 4);
   });
 
-  it('never falls while a silence grows', () => {
+  it('never decreases as the silence gets longer', () => {
     fc.assert(
       fc.property(rhythm, silence, silence, (of, one, other) => {
         const [shorter, longer] = [Math.min(one, other), Math.max(one, other)];
@@ -31,13 +31,13 @@ describe('φ', () => {
     );
   });
 
-  it('grows the later the more regular a node is', () => {
+  it('is higher for a regular node than for a jittery one after the same silence', () => {
     const steady = phi(900, { meanMs: 500, deviationMs: 50 });
     const jittery = phi(900, { meanMs: 500, deviationMs: 200 });
     expect(steady).toBeGreaterThan(jittery);
   });
 
-  it('is turned around by the deviations at which it is reached', () => {
+  it('is inverted by deviationsForPhi', () => {
     fc.assert(
       fc.property(fc.integer({ min: 4, max: 300 }), (tenths) => {
         expect(-logTail(deviationsAt(tenths)) / Math.LN10).toBeCloseTo(tenths / 10, 3);
@@ -46,8 +46,8 @@ describe('φ', () => {
   });
 });
 
-describe('the window of heartbeat intervals', () => {
-  it('keeps the newest, so many, none longer than the longest that counts', () => {
+describe('the sampling window of heartbeat intervals', () => {
+  it('keeps only the newest intervals and caps each at the maximum', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 100_000 }), { maxLength: 50 }), (given) => {
         const intervals = firstIntervals(options);
@@ -58,7 +58,7 @@ describe('the window of heartbeat intervals', () => {
     );
   });
 
-  it('has a deviation of at least the least one', () => {
+  it('applies the minimum standard deviation', () => {
     expect(rhythmOf([500, 500, 500], options)).toEqual({ meanMs: 500, deviationMs: 100 });
     expect(rhythmOf([0, 1_000], options)).toEqual({ meanMs: 500, deviationMs: 500 });
   });

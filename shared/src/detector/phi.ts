@@ -1,17 +1,23 @@
 import { exp, ln, ln1p } from '../core/index.js';
 import type { DetectorOptions } from './options.js';
 
-/** Mean and deviation of a node's heartbeat intervals, ms. */
+/** The mean and standard deviation of a node's heartbeat intervals, in milliseconds. */
 export type Rhythm = { readonly meanMs: number; readonly deviationMs: number };
 
-/** Terms of the continued fraction, and where it takes over from the series: both are exact to 1e-12 there. */
+/**
+ * Number of terms of the continued fraction, which replaces the series from `seriesUpTo` on. Both are
+ * accurate to 1e-12 at that point.
+ */
 const fractionTerms = 80;
 const seriesUpTo = 2.5;
 const seriesTerms = 40;
 const phiMax = 300;
 const lnTwoPi = ln(2 * Math.PI);
 
-/** ln of the chance that a normal variable lies more than `z` deviations above its mean. */
+/**
+ * Returns the natural logarithm of the probability that a normal variable exceeds its mean by more than `z`
+ * standard deviations.
+ */
 export function logTail(z: number): number {
   if (z < 0) return ln1p(-exp(logTail(-z)));
   const logDensity = -(z * z) / 2 - lnTwoPi / 2;
@@ -30,14 +36,18 @@ export function logTail(z: number): number {
 }
 
 /**
- * φ (Hayashibara et al., equation 2): minus the logarithm to 10 of the chance that a heartbeat still comes after so long a
- * silence. Grows with the silence; 1 is wrong one time in ten, 2 in a hundred.
+ * Returns the suspicion level φ (Hayashibara et al., equation 2): -log10 of the probability that a heartbeat
+ * still arrives after this long a silence. Suspecting at φ = 1 is wrong one time in ten, and at φ = 2 one
+ * time in a hundred.
  */
 export function phi(silenceMs: number, { meanMs, deviationMs }: Rhythm): number {
   return Math.min(phiMax, -logTail((silenceMs - meanMs) / deviationMs) / Math.LN10);
 }
 
-/** By how many deviations a silence exceeds the mean when φ reaches this; `phi` turned around, to six digits. */
+/**
+ * The inverse of `phi`: returns the number of standard deviations above the mean at which φ reaches the
+ * threshold, to six decimal places.
+ */
 export function deviationsAt(phiTenths: number): number {
   const wanted = (-phiTenths / 10) * Math.LN10;
   let low = -8;
@@ -50,12 +60,15 @@ export function deviationsAt(phiTenths: number): number {
   return Math.round(high * 1e6) / 1e6;
 }
 
-/** The window that a new watch begins with: wide, since nothing is known of the node's rhythm yet. */
+/**
+ * Returns the initial sampling window. Its deviation is large, because the node's real intervals are not
+ * known yet.
+ */
 export function firstIntervals({ heartbeatMs }: DetectorOptions): number[] {
   return [heartbeatMs / 2, (heartbeatMs * 3) / 2];
 }
 
-/** Adds an interval to a window, which keeps the newest. */
+/** Adds an interval to the sampling window, evicting the oldest if the window is full. */
 export function addInterval(intervals: number[], intervalMs: number, options: DetectorOptions): void {
   intervals.push(Math.min(options.intervalMaxMs, Math.max(0, intervalMs)));
   if (intervals.length > options.windowSize) intervals.shift();

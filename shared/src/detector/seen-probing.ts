@@ -3,13 +3,13 @@ import type { DetectorMessage } from './messages.js';
 import type { DetectorState } from './state.js';
 
 type Trail = {
-  /** How much awake time there had been at the last sign of life. */
+  /** The detector's awake time when the last message from the peer arrived. */
   heardAtMs: number;
-  /** When helpers were first asked since, by the node's clock; null when none was. */
+  /** The local time of the first probe round since that message, or null if there has been none. */
   askedAt: number | null;
-  /** Of the first round since. */
+  /** The sequence number of the first probe round since that message. */
   sequence: number | null;
-  /** Of the newest round, and those of any that have refused. */
+  /** The helpers of the latest round. `refused` holds those from any round that could not reach the peer. */
   readonly helpers: Set<NodeId>;
   readonly refused: Set<NodeId>;
   isCutOff: boolean;
@@ -17,7 +17,10 @@ type Trail = {
 
 type Sent = { readonly to: NodeId; readonly message: DetectorMessage };
 
-/** What one node of a watched run did in one life before it suspected another: seen from outside, from its steps alone. */
+/**
+ * Tracks one node's silences and indirect probes since its last start, for the invariant checker. It uses
+ * only the node's events and effects, not its state.
+ */
 export class Probing {
   readonly #trails = new Map<NodeId, Trail>();
   #awakeMs = 0;
@@ -28,21 +31,21 @@ export class Probing {
     event: ProcessEvent<DetectorMessage>,
     effects: readonly Effect<DetectorMessage>[],
   ): void {
-    // Awake, it takes a step at every heartbeat, which may be late by half of one.
+    // A node that is awake takes a step at every heartbeat, at most half an interval late.
     if (this.#lastAt !== null) this.#awakeMs += Math.min(event.now - this.#lastAt, 1.5 * options.heartbeatMs);
     this.#lastAt = event.now;
     if (event.type === 'deliver') this.#onDeliver(event.from, event.message);
     if (event.type === 'peerDown' || event.type === 'connectFailed') this.#trail(event.peer).isCutOff = true;
     const sent = effects.flatMap((effect) => (effect.type === 'send' ? [effect] : []));
     for (const { to, message } of sent) {
-      // The node itself is asked beside the helpers, or where there are none.
+      // Each probe round also pings the target directly, even if there are no helpers.
       if (message.type !== 'ping' || message.sequence !== 0) continue;
       const requests = sent.filter(({ message: other }) => other.type === 'pingReq' && other.target === to);
       this.#onRound(this.#trail(to), requests, event.now);
     }
   }
 
-  /** No longer than this was the node silent while the other was awake. */
+  /** Returns an upper bound on how long the peer has been silent while the detector was awake. */
   silenceMs(node: NodeId): number {
     return this.#awakeMs - this.#trail(node).heardAtMs;
   }
@@ -51,7 +54,10 @@ export class Probing {
     return this.#trail(node).isCutOff;
   }
 
-  /** Helpers were asked, and all have refused, or had their time; or there were none to ask. */
+  /**
+   * Returns whether an indirect probe has finished: it has timed out, all helpers have failed, or there were
+   * no helpers.
+   */
   hadTheirTime({ options }: DetectorState, node: NodeId, now: number): boolean {
     const { askedAt, helpers, refused } = this.#trail(node);
     if (askedAt === null) return false;
@@ -65,13 +71,14 @@ export class Probing {
     if (message.type !== 'pingReqResponse') return;
     const trail = this.#trail(message.target);
     if (trail.sequence === null || message.sequence < trail.sequence) return;
-    // Whether a helper's good word still counted can't be seen from outside: it may have been overtaken by a sleep.
+    // Ignore successful responses, because a pause may have made them stale and that cannot be seen from
+    // outside.
     if (!message.reached) trail.refused.add(from);
   }
 
   #onRound(trail: Trail, requests: readonly Sent[], now: number): void {
     trail.askedAt ??= now;
-    // Who has refused is not asked again: a round that asks nobody else has all its answers.
+    // Helpers that failed are not asked again, so a round with no new requests is already complete.
     trail.helpers.clear();
     for (const { to, message } of requests) {
       trail.helpers.add(to);

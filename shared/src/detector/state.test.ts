@@ -12,13 +12,13 @@ function suspectAfter(intervals: readonly number[]): number {
   return suspectAfterMs(state, { ...newWatch(0, options), rhythm: rhythmOf(intervals, options) });
 }
 
-it('no rhythm makes a node wait longer than the longest silence', () => {
+it('suspects a silent node within the maximum detection time for any heartbeat history', () => {
   const interval = fc.integer({ min: 0, max: intervalMaxMs });
   fc.assert(
     fc.property(fc.array(interval, { minLength: 1, maxLength: 20 }), (intervals) => {
       expect(suspectAfter(intervals)).toBeLessThanOrEqual(silenceMaxMs(options));
     }),
   );
-  // The most uneven one, whose mean is half of the longest interval.
+  // The most irregular history, whose mean is half of the longest interval.
   expect(silenceMaxMs(options) - suspectAfter([0, intervalMaxMs])).toBeCloseTo(intervalMaxMs / 2);
 });

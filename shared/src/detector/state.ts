@@ -11,46 +11,52 @@ import type { DetectorOptions } from './options.js';
 import { deviationsAt, firstIntervals, type Rhythm, rhythmOf } from './phi.js';
 
 /**
- * Times in a state are the node's awake time: its own clock, less what it has slept (`awake.ts`).
+ * This node's view of one member. All times in the detector's state are awake time: the local clock minus the
+ * time spent paused.
  */
 export type Member = {
-  /** `confirmed`: a suspicion that nobody has refuted in time. */
+  /** The member's status. `confirmed` means that a suspicion was not refuted in time. */
   status: Status | 'confirmed';
-  /** Of the node itself; 0 as long as nothing was heard of it. */
+  /** The member's incarnation number, or 0 if no report about it has arrived yet. */
   incarnation: number;
-  /** On how many more messages this is to be piggybacked. */
+  /** The number of further messages on which this status is to be piggybacked. */
   toSend: number;
-  /** When this was learnt of it, from whomever. */
+  /** The time at which this status was learnt. */
   since: number;
-  /** This node itself has found it silent, or was told of its end by the link. */
+  /** True if this node itself found the member silent or disconnected, as opposed to receiving a report. */
   isOwnSuspicion: boolean;
-  /** What the instances above have been told. */
+  /** True if the last indication to upper layers was `suspect`. */
   isSuspected: boolean;
-  /** Which of all turns its last one was to be watched or retried (SWIM 4.3); 0 when it had none. */
+  /**
+   * The turn number at which the member was last chosen to be watched or retried (SWIM section 4.3), or 0 if
+   * never.
+   */
   turn: number;
 };
 
-/** One or more rounds of indirect probes (SWIM 3.1), until a sign of life ends them. */
+/** An indirect probe of one node (SWIM section 3.1). It repeats in rounds until the node responds. */
 export type Probe = {
   readonly startedAt: number;
-  /** Its link has ended: no silence need be waited for. */
+  /** True if the node's link has closed, so that no period of silence is required. */
   isUrgent: boolean;
   nextRoundAt: number;
-  /** Of the last request before it: answers to later ones are about this silence. */
+  /**
+   * The last sequence number used before this probe started. Only responses with higher numbers belong to it.
+   */
   readonly after: number;
-  /** In the newest round. */
+  /** The helpers asked in the latest round. */
   asked: readonly NodeId[];
-  /** Helpers of any round that have no link to the node. */
+  /** The helpers from any round that reported having no link to the node. */
   readonly refused: NodeId[];
 };
 
-/** What is kept of a node that this one pings. */
+/** The heartbeat history of a node that this node pings. */
 export type Watch = {
-  /** The last sign of life: any message of its own, or a helper's word. */
+  /** The time of the last message from the node, or of the last report from a helper that reached it. */
   heardAt: number;
-  /** The last heartbeat that it answered; null when the next interval would say nothing. */
+  /** The time of the last heartbeat ACK, or null if the next interval should not be sampled. */
   beatAt: number | null;
-  /** Of the newest heartbeat answered. */
+  /** The sequence number of the latest acknowledged heartbeat. */
   sequence: number;
   readonly intervals: number[];
   rhythm: Rhythm;
@@ -58,29 +64,31 @@ export type Watch = {
 };
 
 export type Incarnation = {
-  /** The one in use; 0 until the first reservation is on disk. */
+  /** The incarnation number in use, or 0 until the first reservation is durable. */
   current: number;
-  /** Up to here the disk promises that no later life uses them. */
+  /** The highest incarnation number reserved on disk. After a restart the node uses only higher ones. */
   durableLimit: number;
-  /** The reservation being written, and the incarnation to take up then. */
+  /** The reservation being written, and the incarnation number to adopt once it is durable. */
   writing: { readonly limit: number; readonly wanted: number } | null;
   lastWrite: WriteId;
 };
 
 export type Awake = {
-  /** How much of the own clock was slept. */
+  /** The total time for which this node was paused, by its local clock. */
   sleptMs: number;
-  /** When the heartbeat timer is due; null before the first. */
+  /** The time at which the heartbeat timer is due, or null before it is first set. */
   tickDueAt: number | null;
-  /** No grace begins before. */
+  /** The earliest time at which another grace period may start. */
   graceFrom: number;
 };
 
-/** Plain data. */
+/** The state of a failure detector, as plain serializable data. */
 export type DetectorState = JumpGuard & {
   readonly self: NodeId;
   readonly options: DetectorOptions;
-  /** Deviations above the mean at which φ reaches the thresholds. */
+  /**
+   * The numbers of standard deviations above the mean at which φ reaches the probe and suspect thresholds.
+   */
   readonly probeDeviations: number;
   readonly suspectDeviations: number;
   readonly random: RandomState;
@@ -88,11 +96,11 @@ export type DetectorState = JumpGuard & {
   readonly awake: Awake;
   readonly members: { [node: NodeId]: Member };
   readonly watches: { [node: NodeId]: Watch };
-  /** Confirmed nodes that are tried now and then: one may come back. */
+  /** The confirmed-failed nodes that are pinged periodically in case they return. */
   retried: NodeId[];
-  /** Members of whom something is still to be piggybacked, in the order in which it was learnt. */
+  /** The members whose status is still to be piggybacked, in the order in which it was learnt. */
   news: NodeId[];
-  /** Nodes to which there is a link now. */
+  /** The peers that this node is currently connected to. */
   readonly linked: { [node: NodeId]: true };
   sequence: number;
   ticks: number;
@@ -123,7 +131,7 @@ export function createState({ self, voters, options, seed }: ProcessInit<Detecto
   };
 }
 
-/** Alive, as far as anybody knows. */
+/** Creates a member that is assumed to be alive. */
 export function newMember(): Member {
   return {
     status: 'alive',
@@ -142,35 +150,41 @@ export function newWatch(at: number, options: DetectorOptions): Watch {
   return { heardAt: at, beatAt: null, sequence: 0, intervals, rhythm, probe: null };
 }
 
-/** The silence begins anew; the time until the next heartbeat says nothing of the node's rhythm. */
+/** Restarts a watch's silence timer. The interval until the next heartbeat is not sampled. */
 export function restart(watch: Watch, at: number): void {
   watch.heardAt = at;
   watch.beatAt = null;
   watch.probe = null;
 }
 
-/** Members that a node keeps: beyond, those that are gone make room. */
+/** Maximum number of members that a node tracks. Beyond this, failed members are evicted. */
 export const membersMax = 256;
 
-/** What others are told of a member. */
+/**
+ * Returns the status of a member as it is reported to other nodes. A confirmed failure is reported as
+ * `suspect`.
+ */
 export function verdictOn({ members }: DetectorState, node: NodeId): Verdict {
   const { status, incarnation } = members[node] ?? newMember();
   return { status: status === 'alive' ? 'alive' : 'suspect', incarnation };
 }
 
-/** After so long a silence helpers are asked. */
+/** Returns the length of silence after which a watched node is probed indirectly. */
 export function probeAfterMs({ probeDeviations }: DetectorState, { rhythm }: Watch): number {
   return rhythm.meanMs + probeDeviations * rhythm.deviationMs;
 }
 
-/** A node that is gone is suspected after so long a silence at the latest, however slow and uneven its rhythm was. */
+/**
+ * Returns the longest silence before a failed node is suspected, however slow or irregular its heartbeats
+ * were.
+ */
 export function silenceMaxMs(options: DetectorOptions): number {
   const { intervalMaxMs, deviationMinMs, suspectPhiTenths, acceptablePauseMs } = options;
   const deviationMs = Math.max(deviationMinMs, intervalMaxMs / 2);
   return intervalMaxMs + deviationsAt(suspectPhiTenths) * deviationMs + acceptablePauseMs;
 }
 
-/** After so long a silence, unless a helper knows better, the node is suspected. */
+/** Returns the length of silence after which a watched node is suspected, unless a helper reaches it. */
 export function suspectAfterMs({ options, suspectDeviations }: DetectorState, { rhythm }: Watch): number {
   return rhythm.meanMs + suspectDeviations * rhythm.deviationMs + options.acceptablePauseMs;
 }

@@ -2,11 +2,11 @@ import { ln, type NodeId, type StepOf } from '../core/index.js';
 import type { DetectorMessage, Update } from './messages.js';
 import { type DetectorState, type Member, verdictOn } from './state.js';
 
-/** `now` is awake time. */
+/** The context of one detector step. Its `now` is awake time, which excludes pauses. */
 export type Step = StepOf<DetectorState, DetectorMessage>;
 
 export const heartbeatTimer = 'heartbeat';
-/** Runs until the next silence has to be judged. */
+/** Name of the timer that fires when a silence or suspicion must next be evaluated. */
 export const judgeTimer = 'judge';
 
 type Carried = 'incarnation' | 'accuses' | 'updates';
@@ -16,7 +16,10 @@ type Body = DetectorMessage extends infer Message
     : never
   : never;
 
-/** Sends a message with what every message carries. */
+/**
+ * Sends a message, adding this node's incarnation number, any suspicion of the receiver, and piggybacked
+ * updates.
+ */
 export function send(step: Step, to: NodeId, body: Body): void {
   const { state } = step;
   const message = {
@@ -33,13 +36,13 @@ function accusation(member: Member | undefined): number | null {
 }
 
 /**
- * SWIM 4.1: updates that were sent least go first, and each goes on no more than its share of messages. The receiver itself is accused
- * in a field of its own, with every message, until it has refuted.
+ * Picks the updates to piggyback on a message, least-sent first, each a limited number of times (SWIM section
+ * 4.1). A suspicion of the receiver goes in the `accuses` field of every message instead.
  */
 function takeUpdates(state: DetectorState, to: NodeId): Update[] {
   const { members, options } = state;
   const left = (node: NodeId): number => members[node]?.toSend ?? 0;
-  // The sort is stable: of equals the one goes first that has been known for longer.
+  // The sort is stable, so ties go to the older update.
   const chosen = state.news.filter((node) => node !== to).sort((a, b) => left(b) - left(a));
   const updates = chosen.slice(0, options.updatesMax).flatMap((node) => {
     const member = members[node];
@@ -51,7 +54,9 @@ function takeUpdates(state: DetectorState, to: NodeId): Update[] {
   return updates;
 }
 
-/** On how many messages an update goes: λ ln(n + 1), n counting the node itself. */
+/**
+ * Returns the number of messages on which an update is piggybacked: λ ln(n + 1), where n includes this node.
+ */
 export function sendsOf({ members, options }: DetectorState): number {
   return Math.ceil(options.lambda * ln(Object.keys(members).length + 2));
 }

@@ -3,7 +3,7 @@ import { ack, ping, TestDetector } from './testing/index.js';
 
 const others = ['b', 'c', 'd', 'e', 'f', 'g'];
 
-/** Links that are asked for and were not let go. */
+/** Returns the links that were requested and not released. */
 function wished(node: TestDetector): string[] {
   const wishes = new Set<string>();
   for (const effect of node.effects) {
@@ -17,8 +17,8 @@ function looksAt({ state }: TestDetector): string[] {
   return [...Object.keys(state.watches), ...state.retried].sort();
 }
 
-describe('where not all are watched', () => {
-  it('links are wished for to those that are watched, or tried again, and to no others', () => {
+describe('watching a subset of the nodes', () => {
+  it('requests links only to the watched and retried nodes', () => {
     const node = TestDetector.begun(others, { watchedMax: 2, rotateMs: 1_000, confirmAfterMs: 500 });
     for (const gone of [['b'], ['b', 'c', 'd'], ['b', 'c', 'd', 'e', 'f', 'g'], ['g'], []]) {
       for (const other of others) {
@@ -36,7 +36,7 @@ describe('where not all are watched', () => {
     expect(Object.keys(node.state.watches)).toHaveLength(2);
   });
 
-  it('each of those that are gone is tried again in its turn', () => {
+  it('retries every failed node in turn', () => {
     const node = TestDetector.begun(others, { watchedMax: 2, rotateMs: 1_000, confirmAfterMs: 500 });
     node.answering.clear();
     node.pass(30_000);
@@ -46,7 +46,7 @@ describe('where not all are watched', () => {
     expect(new Set(node.sent('ping').map(({ to }) => to))).toEqual(new Set(others));
   });
 
-  it('nobody makes room while there are no others to watch, or to try again', () => {
+  it('does not rotate when there are no other nodes to watch or retry', () => {
     const node = TestDetector.begun(['b', 'c'], { watchedMax: 2, rotateMs: 100, confirmAfterMs: 100 });
     node.forget();
     for (const alive of [['b', 'c'], ['b'], [], ['b'], ['b', 'c']]) {
@@ -61,7 +61,7 @@ describe('where not all are watched', () => {
     expect(node.effects.filter(({ type }) => type === 'connect' || type === 'disconnect')).toEqual([]);
   });
 
-  it('one makes room at each turn, and nobody has a second before all had one', () => {
+  it('replaces one node per rotation and watches every node before repeating any', () => {
     const many = Array.from({ length: 40 }, (_, i) => `n${i + 1}`);
     const node = TestDetector.begun(many, { watchedMax: 1, rotateMs: 1_000 });
     const seen = Array.from({ length: 80 }, () => {
@@ -70,11 +70,11 @@ describe('where not all are watched', () => {
       return watched;
     });
     expect(new Set(seen).size).toBe(40);
-    // Two heartbeats each.
+    // Each node is watched for two heartbeats.
     expect(seen.filter((one, i) => one === seen[i - 1])).toHaveLength(40);
   });
 
-  it('who is accused, cut off or has not answered yet keeps its place', () => {
+  it('does not rotate out a node that is suspected, disconnected or has not answered yet', () => {
     for (const what of ['accused', 'cut off', 'new']) {
       const node = TestDetector.begun(others, { watchedMax: 1, rotateMs: 1_000 });
       if (what === 'new') {
@@ -97,7 +97,7 @@ describe('where not all are watched', () => {
     }
   });
 
-  it('who is forgotten is tried no more', () => {
+  it('stops retrying a member once it is evicted', () => {
     const many = Array.from({ length: 255 }, (_, i) => `n${i + 1}`);
     const node = TestDetector.begun(many, { watchedMax: 2, confirmAfterMs: 100 });
     for (const gone of ['n7', 'n5']) {
@@ -112,10 +112,10 @@ describe('where not all are watched', () => {
   });
 });
 
-describe('the rhythm of a node', () => {
+describe('sampling heartbeat intervals', () => {
   const intervals = (node: TestDetector): number => node.state.watches['b']?.intervals.length ?? 0;
 
-  it('is that of its first answers: none that comes twice, late, or to a ping that was never sent', () => {
+  it('ignores duplicate ACKs, late ACKs and ACKs for pings that were never sent', () => {
     const node = TestDetector.begun(['b', 'c']);
     node.pass(2_000);
     node.answering.delete('b');
@@ -130,7 +130,7 @@ describe('the rhythm of a node', () => {
     expect(intervals(node)).toBe(before + 1);
   });
 
-  it('is no longer what it was when the node comes back: the time that it was suspected is no interval', () => {
+  it('does not sample the time during which a node was suspected', () => {
     const node = TestDetector.begun(['b', 'c', 'd']);
     node.pass(5_000);
     node.answering.delete('b');
@@ -143,8 +143,8 @@ describe('the rhythm of a node', () => {
   });
 });
 
-describe('a link', () => {
-  it('that comes up makes an unknown node speak, and one that is suspected refute; others are left alone', () => {
+describe('link changes', () => {
+  it('pings a newly connected peer only if it is unknown or suspected', () => {
     const node = TestDetector.begun(['b', 'c', 'd'], { watchedMax: 1 });
     node.hear('d', ping(1, { updates: [{ node: 'c', status: 'suspect', incarnation: 1 }] }));
     node.answering.clear();
@@ -156,7 +156,7 @@ describe('a link', () => {
     ]);
   });
 
-  it('that has ended makes hearsay enough', () => {
+  it('accepts another node’s suspicion immediately if the link to the suspect has closed', () => {
     const node = TestDetector.begun(['b', 'c', 'd', 'e']);
     node.pass(5_000);
     node.answering.delete('b');

@@ -3,8 +3,8 @@ import { type DetectorState, type Member, newWatch, type Watch } from './state.j
 import type { Step } from './step.js';
 
 /**
- * Makes the set of watched nodes, and that of confirmed ones which are tried again, as large as they may be. Up to
- * `watchedMax` others all are watched; beyond, a random part of them, so that the traffic of a node does not grow.
+ * Fills the set of watched nodes, and the set of failed nodes to retry, up to `watchedMax` each. In a larger
+ * cluster only a random subset is watched, which keeps each node's traffic constant.
  */
 export function chooseWatched(step: Step): void {
   const { state, now } = step;
@@ -35,7 +35,10 @@ export function chooseWatched(step: Step): void {
   }
 }
 
-/** SWIM 4.3: every node gets its turn in bounded time, so that one which nobody happens to watch is found as well. */
+/**
+ * Periodically replaces one watched node, so that every member is watched within bounded time (SWIM section
+ * 4.3).
+ */
 export function rotateIfDue(step: Step): void {
   const { state, now } = step;
   if (now < state.rotateAt) return;
@@ -57,12 +60,18 @@ export function rotateIfDue(step: Step): void {
   chooseWatched(step);
 }
 
-/** A node that has not answered yet, or no longer does, keeps its place until that is decided. */
+/**
+ * Returns whether the node has answered and is not being probed. Other nodes are not rotated out until their
+ * status is settled.
+ */
 function isHeard(watch: Watch): boolean {
   return watch.sequence > 0 && watch.probe === null;
 }
 
-/** SWIM 4.3: the one of those wanted whose last turn was longest ago. Chance decides among those that had none. */
+/**
+ * Picks the eligible member whose last turn was longest ago, at random among those that have had none (SWIM
+ * section 4.3).
+ */
 function takeTurn(state: DetectorState, isWanted: (member: Member, node: NodeId) => boolean): NodeId | null {
   const wanted = Object.entries(state.members).filter(([node, member]) => isWanted(member, node));
   const longestAgo = Math.min(...wanted.map(([, { turn }]) => turn));
@@ -78,7 +87,7 @@ function takeTurn(state: DetectorState, isWanted: (member: Member, node: NodeId)
   return node;
 }
 
-/** So many of `items`, drawn at random, in random order. */
+/** Returns up to `count` random items, sampled without replacement. */
 export function drawSome<Item>(random: RandomState, items: readonly Item[], count: number): Item[] {
   const left = [...items];
   const drawn: Item[] = [];

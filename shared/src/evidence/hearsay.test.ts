@@ -7,8 +7,8 @@ function told(node: string, from: string, ...sayings: [string, string][]): Trace
   return { type: 'told', node, from, sayings, run: 'r', ...envelope };
 }
 
-describe('what receivers tell', () => {
-  it('contradicts itself where one sender told two of them two things in one slot, once', () => {
+describe('UnsignedClaims', () => {
+  it('reports one conflict when two nodes received different values from a sender for the same slot', () => {
     const contradictions = new Contradictions();
     expect(contradictions.take([told('b', 'a', ['vote 3', 'b'], ['vote 4', 'b'])])).toEqual([]);
     expect(contradictions.take([told('c', 'd', ['vote 3', 'c']), told('c', 'a', ['vote 4', 'b'])])).toEqual(
@@ -28,27 +28,27 @@ describe('what receivers tell', () => {
     expect(contradictions.take([told('d', 'a', ['vote 3', 'd'])])).toEqual([]);
   });
 
-  it('of a single one of them contradicts nobody', () => {
+  it('reports no conflict between claims from the same node', () => {
     const contradictions = new Contradictions();
     const both = told('b', 'a', ['vote 3', 'b'], ['vote 3', 'c']);
     expect(contradictions.take([both, told('b', 'a', ['vote 3', 'd'])])).toEqual([]);
     expect(contradictions.take([told('c', 'a', ['vote 3', 'c'])])).toHaveLength(1);
   });
 
-  it('is nobody else’s affair in another run', () => {
+  it('does not compare claims from different runs', () => {
     const contradictions = new Contradictions();
     contradictions.take([told('b', 'a', ['vote 3', 'b'])]);
     expect(contradictions.take([{ ...told('c', 'a', ['vote 3', 'c']), run: 'other' }])).toEqual([]);
   });
 
-  it('is not forgotten because another tells without end', () => {
+  it('keeps one node’s claims when another node floods the table', () => {
     const contradictions = new Contradictions(100);
     contradictions.take([told('b', 'a', ['vote 3', 'b'])]);
     for (let i = 0; i < 1_000; i++) contradictions.take([told('a', 'x', [`vote ${i}`, 'a'])]);
     expect(contradictions.take([told('c', 'a', ['vote 3', 'c'])])).toHaveLength(1);
   });
 
-  it('is remembered up to a bound, and of one sender it is shown only so often', () => {
+  it('limits the number of stored slots and the conflicts reported per sender', () => {
     const contradictions = new Contradictions(100);
     const many = (by: string, count: number) =>
       Array.from({ length: count }, (_, i) => told(by, 'a', [`entry 1/${i}`, by]));

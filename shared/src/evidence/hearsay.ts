@@ -1,10 +1,13 @@
 import { forgetOldest, type NodeId, type RunId } from '../core/index.js';
 import type { TraceEvent } from '../trace/index.js';
 
-/** What one receiver says that it was told. */
+/** One node's report of the value that it received from a sender. */
 export type Hearing = { readonly by: NodeId; readonly what: string };
 
-/** `sender` has told two receivers what it may tell one way only, if both are to be believed. Provable by nobody. */
+/**
+ * Two nodes' reports that `sender` sent them different values for the same slot. The messages are unsigned,
+ * so this proves nothing to a third party.
+ */
 export type Contradicting = {
   readonly run: RunId;
   readonly sender: NodeId;
@@ -12,21 +15,30 @@ export type Contradicting = {
   readonly hearings: readonly [Hearing, Hearing];
 };
 
-/** Slots that are remembered: at thirty-two a batch and receiver, the last minute of a busy cluster. */
+/**
+ * Maximum number of slots remembered. At 32 per batch and receiver, this covers about the last minute of a
+ * busy cluster.
+ */
 const slotsMax = 16_384;
-/** More of one sender in one run show nothing more. */
+/** Maximum number of conflicts reported per sender and run. More would add no information. */
 const perSenderMax = 8;
-/** Senders, by run, of whom that is counted: the newest ones. Who tells can make up any number of them. */
+/**
+ * Maximum number of senders whose conflicts are counted, with the oldest evicted first. A reporting node can
+ * invent any number of senders.
+ */
 const sendersMax = 1_024;
 
 type Heard = { readonly hearing: Hearing; isContradicted: boolean };
 
-/** Holds what receivers tell against each other, as it comes in: the first hearing of each slot against all later ones. */
+/**
+ * Detects equivocation from unsigned claims in the trace, by comparing the first claim for each slot with all
+ * later ones.
+ */
 export class Contradictions {
-  /** By who told it first, then by run, sender and slot. */
+  /** The first claim for each slot, keyed by the reporting node and then by run, sender and slot. */
   readonly #heard = new Map<NodeId, Map<string, Heard>>();
   #slots = 0;
-  /** By run and sender. */
+  /** The number of conflicts reported, keyed by run and sender. */
   readonly #counts = new Map<string, number>();
   readonly #slotsMax: number;
 
@@ -34,7 +46,7 @@ export class Contradictions {
     this.#slotsMax = most;
   }
 
-  /** The contradictions that these events bring up, each slot once. */
+  /** Records the claims in these trace events and returns the new conflicts, at most one per slot. */
   take(events: readonly TraceEvent[]): Contradicting[] {
     return events.flatMap((event) => {
       if (event.type !== 'told') return [];
@@ -54,7 +66,7 @@ export class Contradictions {
       this.#remember(key, hearing);
       return null;
     }
-    // Who tells two things of one slot contradicts nobody but itself.
+    // A node that reports two values for one slot only contradicts itself.
     if (first.isContradicted || first.hearing.what === what || first.hearing.by === node) return null;
     first.isContradicted = true;
     const sender = `${run} ${from}`;
@@ -74,7 +86,10 @@ export class Contradictions {
     return undefined;
   }
 
-  /** Where there is no room, whoever told most loses its oldest: a liar that tells without end drives out none of the others' words. */
+  /**
+   * Stores a claim. When the table is full, the node with the most claims loses its oldest, so that a
+   * flooding node cannot evict the claims of others.
+   */
   #remember(key: string, hearing: Hearing): void {
     const own = this.#heard.get(hearing.by) ?? new Map<string, Heard>();
     this.#heard.set(hearing.by, own);

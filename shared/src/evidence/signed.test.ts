@@ -31,8 +31,8 @@ const event = (first: Part, second: Part) =>
     statements: [first, second],
   }) as const;
 
-describe('what a node tells as evidence', () => {
-  it('is read as two statements that exclude each other, with what has to be checked', () => {
+describe('parseEvidence', () => {
+  it('decodes two conflicting statements and the data needed to verify them', () => {
     const read = readEvidence(event(part(prePrepare('0')), part(prePrepare('1'))), scope);
     expect(read).toMatchObject({ signer: 'a', publicKey: Uint8Array.of(1, 2), slot: 'pre-prepare 0/1' });
     expect(read?.statements.map(({ says }) => says)).toEqual([prePrepare('0'), prePrepare('1')]);
@@ -40,20 +40,20 @@ describe('what a node tells as evidence', () => {
   });
 
   it.each<[string, Part, Part]>([
-    ['the same twice', part(prePrepare('0')), part(prePrepare('0'))],
-    ['two places', part(prePrepare('0')), part(prePrepare('1', 'a', 2))],
-    ['two signers', part(prePrepare('0')), part(prePrepare('1', 'b'))],
-    ['another room', part(prePrepare('0')), part(prePrepare('1'), 'elsewhere')],
-    ['another run', part(prePrepare('0')), part(prePrepare('1'), 'room', 'earlier')],
-    ['two types', part(prePrepare('0')), part({ ...prePrepare('1'), statement: 'prepare' })],
-    ['no statement', part(prePrepare('0')), { ...part(prePrepare('1')), bytes: '00' }],
-  ])('excludes nothing: %s', (_what, first, second) => {
+    ['two identical statements', part(prePrepare('0')), part(prePrepare('0'))],
+    ['statements for different slots', part(prePrepare('0')), part(prePrepare('1', 'a', 2))],
+    ['different signers', part(prePrepare('0')), part(prePrepare('1', 'b'))],
+    ['a statement from another room', part(prePrepare('0')), part(prePrepare('1'), 'elsewhere')],
+    ['a statement from another run', part(prePrepare('0')), part(prePrepare('1'), 'room', 'earlier')],
+    ['different statement types', part(prePrepare('0')), part({ ...prePrepare('1'), statement: 'prepare' })],
+    ['an undecodable statement', part(prePrepare('0')), { ...part(prePrepare('1')), bytes: '00' }],
+  ])('returns null for evidence with %s', (_what, first, second) => {
     expect(readEvidence(event(first, second), scope)).toBeNull();
   });
 });
 
-describe('bytes that are no statement', () => {
-  it('are read as nothing, whatever they are', () => {
+describe('decodeStatement', () => {
+  it('returns null for arbitrary bytes and never throws', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         expect(readStatement(bytes, 'room', 'run')).toBeNull();

@@ -3,7 +3,10 @@ import type { AnyFacts, NodeId, RunId, Signed } from '../core/index.js';
 import type { SignedBytes, TraceBody } from '../trace/index.js';
 import { readStatement } from './statement.js';
 
-/** One of two statements: what was signed, by which signature, and what it says. */
+/**
+ * One of the two statements in a piece of evidence: its signed bytes, its signature, the node that delivered
+ * it, and its decoded contents.
+ */
 export type ReadStatement = {
   readonly bytes: Uint8Array;
   readonly signature: Uint8Array;
@@ -11,7 +14,10 @@ export type ReadStatement = {
   readonly says: Signed<unknown>;
 };
 
-/** Two statements that exclude each other, whose signatures have yet to be checked: with `publicKey`, of which the signer's id is the hash. */
+/**
+ * Two conflicting statements whose signatures have not been verified yet. Verify them with `publicKey`, whose
+ * hash must be the signer's id.
+ */
 export type ClaimedEvidence = {
   readonly signer: NodeId;
   readonly slot: string;
@@ -19,7 +25,7 @@ export type ClaimedEvidence = {
   readonly statements: readonly [ReadStatement, ReadStatement];
 };
 
-/** Where evidence must come from to count: a statement of another room or run excludes nothing here. */
+/** The room and run to which evidence must belong. Statements from another room or run do not count. */
 export type EvidenceScope = {
   readonly room: string;
   readonly run: RunId;
@@ -27,7 +33,10 @@ export type EvidenceScope = {
   readonly voters: readonly NodeId[];
 };
 
-/** Reads what a node tells as evidence, of which nothing is believed. Null where the statements would not exclude each other. */
+/**
+ * Decodes an untrusted `evidence` trace event. Returns null unless its two statements conflict. It does not
+ * verify signatures.
+ */
 export function readEvidence(
   event: Extract<TraceBody, { type: 'evidence' }>,
   scope: EvidenceScope,

@@ -1,12 +1,15 @@
 import type { RunId, Signed } from '../core/index.js';
 import { decodeValue, encodeCanonical, WireError } from '../wire/index.js';
 
-/** What a signature covers: where the statement was made, by whom, of which type, and what it says. */
+/** Returns the bytes that a signature covers: the room, run, instance, signer, statement type and body. */
 export function statementBytes(room: string, run: RunId, part: Signed<unknown>): Uint8Array {
   return encodeCanonical([room, run, part.instance, part.signer, part.statement, part.body]);
 }
 
-/** Reads what `statementBytes` made in this room and run; null for anything else. Its signature is not part of the bytes. */
+/**
+ * Decodes bytes from `encodeStatement`. Returns null if they are malformed or belong to another room or run.
+ * The result has no signature.
+ */
 export function readStatement(bytes: Uint8Array, room: string, run: RunId): Signed<unknown> | null {
   const fields = decoded(bytes);
   if (!Array.isArray(fields) || fields.length !== 6) return null;

@@ -2,25 +2,28 @@ import * as v from 'valibot';
 import { FaultError } from './faults.js';
 import { strategies } from './strategies.js';
 
-/** Liars of one run: its voters, and some to spare. */
+/** Maximum number of colluding nodes. It exceeds the number of voters in any run. */
 const clubMax = 64;
 const node = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 const strategy = v.picklist(strategies);
 const plan = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(0xffff_ffff));
 
-/** `LiarSpec` as it is read from elsewhere. */
+/** Schema for validating a `ByzantineSpec` from an untrusted source. */
 export const liarSpecSchema = v.strictObject({
   strategies: v.pipe(
     v.array(strategy),
     v.minLength(1),
-    v.check((given) => new Set(given).size === given.length, 'a node lies in each way once'),
+    v.check((given) => new Set(given).size === given.length, 'each strategy may be listed only once'),
     v.readonly(),
   ),
   plan,
   club: v.pipe(v.array(node), v.maxLength(clubMax), v.readonly()),
 });
 
-/** A node that is to lie, in this way beside others that it is told. Those that collude under one `plan`, 1 when not given, act together. */
+/**
+ * Schema of a fault that adds one Byzantine strategy to a node. Colluding nodes with the same `plan` (default
+ * 1) act together.
+ */
 export const byzantineSchema = v.strictObject({
   kind: v.literal('byzantine'),
   node,
@@ -30,12 +33,12 @@ export const byzantineSchema = v.strictObject({
 export type ByzantineFault = v.InferOutput<typeof byzantineSchema>;
 export type ByzantineInput = v.InferInput<typeof byzantineSchema>;
 
-/** Checks one order to lie and fills in what was left out. Throws `FaultError`. */
+/** Validates a Byzantine fault and fills in defaults. Throws a `FaultError` if it is invalid. */
 export function parseByzantine(given: unknown): ByzantineFault {
   const result = v.safeParse(byzantineSchema, given);
   if (result.success) return result.output;
   const issue = result.issues[0];
   throw new FaultError(
-    `${v.getDotPath(issue) ?? 'The fault'} is none that can be used. Give {kind: 'byzantine', node, strategy, plan?}, strategy one of: ${strategies.join(', ')}.`,
+    `${v.getDotPath(issue) ?? 'The fault'} is invalid. Give {kind: 'byzantine', node, strategy, plan?}, strategy one of: ${strategies.join(', ')}.`,
   );
 }

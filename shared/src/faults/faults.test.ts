@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { concerns, FaultError, FaultTable, parseFault } from './index.js';
 
-describe('parsing a fault', () => {
-  it('fills in what was left out', () => {
+describe('parseFault', () => {
+  it('fills in defaults for omitted fields', () => {
     expect(parseFault({ kind: 'drop', from: 'a', to: '*' })).toEqual({
       kind: 'drop',
       from: 'a',
@@ -24,15 +24,15 @@ describe('parsing a fault', () => {
     ['a rate above 1', { kind: 'drop', from: 'a', to: 'b', rate: 1.5 }, 'rate'],
     ['a negative delay', { kind: 'delay', from: 'a', to: 'b', ms: -1 }, 'ms'],
     ['a missing node', { kind: 'cut', from: 'a' }, 'to'],
-    ['a field it does not have', { kind: 'cut', from: 'a', to: 'b', rate: 1 }, 'rate'],
-    ['an empty node', { kind: 'cut', from: '', to: 'b' }, 'from'],
-    ['no object at all', 'cut', 'fault'],
-  ])('refuses %s with the field and what to give instead', (_name, given, field) => {
+    ['an unknown field', { kind: 'cut', from: 'a', to: 'b', rate: 1 }, 'rate'],
+    ['an empty node id', { kind: 'cut', from: '', to: 'b' }, 'from'],
+    ['a non-object', 'cut', 'fault'],
+  ])('rejects %s with an error that names the field and the expected form', (_name, given, field) => {
     expect(() => parseFault(given)).toThrow(FaultError);
     expect(() => parseFault(given)).toThrow(new RegExp(`^${field}: .*Give \\{kind:`));
   });
 
-  it('concerns a direction, and with * every node', () => {
+  it('applies a link fault in one direction only, and treats * as any node', () => {
     const oneWay = parseFault({ kind: 'cut', from: 'a', to: 'b' });
     expect(concerns(oneWay, 'a', 'b')).toBe(true);
     expect(concerns(oneWay, 'b', 'a')).toBe(false);
@@ -42,11 +42,11 @@ describe('parsing a fault', () => {
   });
 });
 
-describe('the fault table', () => {
+describe('FaultTable', () => {
   const drop = { id: 'f1', fault: parseFault({ kind: 'drop', from: 'a', to: '*' }) };
   const cut = { id: 'f2', fault: parseFault({ kind: 'cut', from: 'a', to: 'b' }) };
 
-  it('answers with the faults on a link, in the order in which they were set', () => {
+  it('returns the faults on a link in the order in which they were set', () => {
     const table = new FaultTable();
     table.replace([drop, cut]);
     expect(table.on('a', 'b')).toEqual([drop, cut]);
@@ -56,7 +56,7 @@ describe('the fault table', () => {
     expect(table.find('cut', 'a', 'c')).toBeUndefined();
   });
 
-  it('has forgotten what it answered before once the faults are replaced', () => {
+  it('invalidates cached lookups when the faults are replaced', () => {
     const table = new FaultTable();
     table.replace([drop]);
     table.on('a', 'b');
@@ -66,7 +66,7 @@ describe('the fault table', () => {
     expect(table.on('a', 'b')).toEqual([]);
   });
 
-  it('counts the messages that each fault touched, and keeps the counts of those that stay', () => {
+  it('counts the messages that each fault affected, and keeps the counts of faults that remain after a replace', () => {
     const table = new FaultTable();
     table.replace([drop, cut]);
     table.touch(drop);

@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 import type { NodeId } from '../core/index.js';
 
-/** Every node. */
+/** Wildcard that matches every node in a fault's `from` or `to`. */
 export const anyNode = '*';
 
 const node = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 const rate = v.pipe(v.number(), v.minValue(0), v.maxValue(1));
-/** A minute of lab time: more would look like a cut. */
+/** Maximum delay: one minute of cluster time. A longer delay would look like a cut link. */
 const delayMsMax = 60_000;
 
 const linkFaults = [
@@ -27,9 +27,13 @@ export const clockRateRange = { min: 0.001, max: 10 } as const;
 const clockRate = v.pipe(v.number(), v.minValue(clockRateRange.min), v.maxValue(clockRateRange.max));
 
 /**
- * A fault of the lab on messages from one node to another, either of them `'*'`. Rates are chances from 0 to 1, 1 when
- * not given; `ms` is in lab time, 100 when not given. Or a fault of a node's clock: set ahead once by `aheadMs` of lab time, or back
- * (below 0: it stands still for so long), and going `rate` times as fast as it should.
+ * Schema of an injected link fault or clock fault.
+ *
+ * A link fault affects messages from one node to another, and either end may be `'*'`. Its `rate` is a
+ * probability (default 1), and `ms` is a delay in cluster time (default 100).
+ *
+ * A clock fault moves a node's clock forward once by `aheadMs`, or pauses it for that long if the value is
+ * negative, and makes it run at `rate` times the normal speed.
  */
 export const faultSchema = v.variant('kind', [
   ...linkFaults,
@@ -45,15 +49,15 @@ export type Fault = v.InferOutput<typeof faultSchema>;
 export type ClockFault = Extract<Fault, { readonly kind: 'clock' }>;
 export type LinkFault = Exclude<Fault, ClockFault>;
 export type FaultInput = v.InferInput<typeof faultSchema>;
-/** A fault with the id it is removed by. */
+/** A fault together with the id that is used to remove it. */
 export type FaultEntry<Of = Fault> = { readonly id: string; readonly fault: Of };
 
-/** A fault that can't be set; the message says which field is wrong and what to give. */
+/** Thrown for an invalid fault. The message names the invalid field and describes the expected form. */
 export class FaultError extends Error {
   override readonly name = 'FaultError';
 }
 
-/** Checks one fault and fills in what was left out. Throws `FaultError`. */
+/** Validates a link or clock fault and fills in defaults. Throws a `FaultError` if it is invalid. */
 export function parseFault(given: unknown): Fault {
   const result = v.safeParse(faultSchema, given);
   if (result.success) return result.output;
@@ -64,7 +68,7 @@ export function parseFault(given: unknown): Fault {
   );
 }
 
-/** True when the fault is about messages from `from` to `to`. */
+/** Returns whether the fault applies to messages from `from` to `to`. */
 export function concerns(fault: Fault, from: NodeId, to: NodeId): fault is LinkFault {
   if (fault.kind === 'clock') return false;
   return (fault.from === anyNode || fault.from === from) && (fault.to === anyNode || fault.to === to);

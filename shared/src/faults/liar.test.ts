@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Forgery, Word } from '../core/index.js';
 import { Liar, type LiarSpec, type Strategy, strategies } from './index.js';
 
-/** A message as text: its kind, and what has been made of it. */
+/** A toy message whose `text` records the mutation that was applied to it. */
 type Toy = { readonly kind: Word['kind']; readonly leader: string | null; readonly text: string };
 const voters = ['a', 'b', 'c', 'd', 'e'];
 const forgery: Forgery<Toy> = {
@@ -31,19 +31,19 @@ const toy = (kind: Word['kind'], leader: string | null = 'a'): Toy => ({ kind, l
 const texts = (of: Liar, to: string, message: Toy): readonly string[] =>
   of.say(to, 'server', message).map((each) => (each.message as Toy).text);
 
-describe('a liar', () => {
-  it('says nothing when it is silent', () => {
+describe('ByzantineAdversary', () => {
+  it('drops every message with the silent strategy', () => {
     expect(texts(liar('silent'), 'b', toy('vote'))).toEqual([]);
   });
 
-  it('says everything late when it delays', () => {
+  it('delays every message by up to two seconds with the delaying strategy', () => {
     const delays = voters
       .slice(1)
       .map((to) => liar('delaying').say(to, 'server', toy('vote'))[0]?.afterMs ?? 0);
     expect(delays.every((afterMs) => afterMs > 0 && afterMs <= 2_000)).toBe(true);
   });
 
-  it('tells one half of the others another order, always the same half, when it equivocates', () => {
+  it('always sends the conflicting version to the same half of the nodes when equivocating', () => {
     const of = liar('equivocating');
     const told = voters.slice(1).map((to) => texts(of, to, toy('proposal')));
     expect(told.filter(([text]) => text === 'truth')).toHaveLength(2);
@@ -51,7 +51,7 @@ describe('a liar', () => {
     expect(voters.slice(1).map((to) => texts(of, to, toy('vote')))).toEqual(told);
   });
 
-  it('votes for whatever is proposed, to everybody, when it votes for all', () => {
+  it('sends a vote for any proposal to all other nodes with the vote-for-all strategy', () => {
     const remarks = liar('vote-for-all').hear(toy('proposal', 'c'));
     expect(remarks.map(({ to, message }) => [to, (message as Toy).text])).toEqual(
       ['b', 'c', 'd', 'e'].map((to) => [to, 'yes to truth']),
@@ -59,14 +59,14 @@ describe('a liar', () => {
     expect(liar('silent').hear(toy('proposal', 'c'))).toEqual([]);
   });
 
-  it('says each of these votes once, or two who vote for all would answer each other for ever', () => {
+  it('injects each vote only once with the vote-for-all strategy', () => {
     const of = liar('vote-for-all');
     expect(of.hear(toy('proposal', 'c'))).toHaveLength(4);
     expect(of.hear(toy('proposal', 'c'))).toEqual([]);
     expect(of.hear({ ...toy('proposal', 'c'), text: 'another' })).toHaveLength(4);
   });
 
-  it('adds votes in the names of all others when it forges them', () => {
+  it('adds votes in the names of all other nodes with the forge-votes strategy', () => {
     expect(texts(liar('forge-votes'), 'b', toy('vote'))).toEqual([
       'truth',
       'b: truth',
@@ -77,7 +77,7 @@ describe('a liar', () => {
     expect(texts(liar('forge-votes'), 'b', toy('proposal'))).toEqual(['truth']);
   });
 
-  it('repeats what it said to the same instance when it replays', () => {
+  it('replays only messages that were sent to the same instance', () => {
     const of = liar('replay');
     of.say('b', 'client', { ...toy('reply'), text: 'for clients' });
     const said = Array.from({ length: 50 }, (_, i) => texts(of, 'b', { ...toy('vote'), text: `${i}` }));
@@ -94,11 +94,11 @@ describe('a liar', () => {
     ['lie-in-checkpoint', 'checkpoint', /^other-state$/],
     ['lie-in-checkpoint', 'vote', /^truth$/],
     ['lie-to-clients', 'reply', /^other-result$/],
-  ] as const)('as %s makes of a %s %s', (strategy, kind, expected) => {
+  ] as const)('with strategy %s, the text of a %s message matches %s', (strategy, kind, expected) => {
     expect(texts(liar(strategy), 'b', toy(kind))[0]).toMatch(expected);
   });
 
-  it('is honest to some when it is targeted', () => {
+  it('behaves correctly towards half of the nodes with the targeted strategy', () => {
     const of = liar('targeted');
     const honestTo = voters
       .slice(1)
@@ -108,7 +108,7 @@ describe('a liar', () => {
     expect(honestTo).toHaveLength(2);
   });
 
-  it('helps nobody outside its club to lead, and tells all the same two stories inside it, when it colludes', () => {
+  it('withholds votes from leaders that are not colluders, and equivocates consistently with the other colluders', () => {
     const club = ['a', 'c'];
     const of = club.map((self) => liar('colluding', { club }, self, self.length));
     expect(of.map((each) => texts(each, 'b', toy('vote', 'e')))).toEqual([[], []]);
@@ -118,7 +118,7 @@ describe('a liar', () => {
     expect(texts(liar('colluding', { club }), 'c', toy('proposal'))).toEqual(['truth']);
   });
 
-  it('is handed by each strategy what the one before it let through, when it has several', () => {
+  it('applies several strategies in order, each to the output of the previous one', () => {
     const late = liar(['equivocating', 'delaying']);
     const told = voters.slice(1).flatMap((to) => late.say(to, 'server', toy('proposal')));
     expect(told.map(({ message }) => (message as Toy).text).sort()).toEqual([
@@ -135,7 +135,7 @@ describe('a liar', () => {
     expect(texts(liar(['silent', 'forge-votes']), 'b', toy('vote'))).toEqual([]);
   });
 
-  it('adds votes that go through the strategies behind the one that adds them', () => {
+  it('passes injected votes only through the strategies after the one that injected them', () => {
     const heard = (...how: readonly Strategy[]): readonly number[] =>
       liar(how)
         .hear(toy('proposal', 'c'))
@@ -145,7 +145,7 @@ describe('a liar', () => {
     expect(heard('vote-for-all', 'delaying').every((afterMs) => afterMs > 0)).toBe(true);
   });
 
-  it('tells the same lies from the same seed, of every strategy', () => {
+  it('is deterministic for a given seed with every strategy', () => {
     for (const strategy of strategies) {
       const tell = (): unknown => {
         const of = liar(strategy, {}, 'a', 5);

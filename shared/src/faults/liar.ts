@@ -15,18 +15,24 @@ import {
 } from '../core/index.js';
 import { type LiarSpec, type Strategy, strategiesIn } from './strategies.js';
 
-/** What leaves in the place of a message, ms of lab time after it would have. */
+/**
+ * A message that a Byzantine node sends in place of the original, with an extra delay in milliseconds of
+ * cluster time.
+ */
 export type Uttered = { readonly message: unknown; readonly afterMs: number };
-/** What a liar says of its own accord when it hears something. */
+/** An extra message that a Byzantine node sends in reaction to a received one. */
 export type Remark = Uttered & { readonly to: NodeId };
 
 export type LiarOptions = {
   readonly self: NodeId;
   readonly voters: readonly NodeId[];
   readonly spec: LiarSpec;
-  /** Null where nobody has said how the protocol's messages are forged: then what they say stays true. */
+  /**
+   * The protocol's message mutator. If it is null, messages can be dropped, delayed or replayed but not
+   * altered.
+   */
   readonly forgery: Forgery<unknown> | null;
-  /** Of this liar alone; what its club shares comes of the plan. */
+  /** Random seed of this node. Decisions that colluders share are derived from the plan instead. */
   readonly seed: number;
 };
 
@@ -36,24 +42,30 @@ const votesMax = 4_096;
 const replayChance = 0.3;
 
 /**
- * A node that lies, between its honest Process and its signer: what it says is signed with its own key, and no one else's. The
- * same seed, plan and messages make the same lies.
+ * Makes a node Byzantine by intercepting messages between its correct process and its signer. Altered
+ * messages are therefore signed with the node's own key only. The behaviour is deterministic for a given
+ * seed, plan and message sequence.
  *
- * Several strategies compose in their order: the first is handed what the Process says, each later one all that the one before it let through,
- * lies and repetitions too, and delays add up. So who equivocates and is late tells both stories late, and who is silent first has nothing left
- * for the others. What a liar adds of its own accord goes through those behind the strategy that added it.
+ * Strategies form a pipeline: each receives the output of the previous one, and delays add up. For example,
+ * `equivocating` followed by `delaying` delays both versions, and `silent` leaves nothing for later
+ * strategies. A message that a strategy injects passes only through the strategies after it.
  */
 export class Liar {
   readonly #options: LiarOptions & { readonly forgery: Forgery<unknown> };
   readonly #context: LiarContext<unknown>;
   readonly #random: RandomState;
-  /** What a liar that does anything chooses from, message by message. */
+  /** The strategies from which the `random` strategy picks one for each message. */
   readonly #sober: readonly Strategy[];
-  /** One half of those outside the club, the same for the whole club. */
+  /**
+   * The half of the non-colluding voters that receives altered messages. All colluders choose the same half.
+   */
   readonly #side: ReadonlySet<NodeId>;
-  /** What has left before, by the instance that it was for. */
+  /** Recently sent messages by target instance, for the `replay` strategy. */
   readonly #past = new Map<InstanceName, unknown[]>();
-  /** The votes that were added, as text, the newest last: said once, or two who vote for all would answer each other for ever. */
+  /**
+   * The injected votes as JSON, newest last. Each is sent only once, because two `vote-for-all` nodes would
+   * otherwise answer each other forever.
+   */
   readonly #added = new Set<string>();
 
   constructor(options: LiarOptions) {
@@ -77,7 +89,7 @@ export class Liar {
     this.#side = new Set(others.filter((_voter, i) => i % 2 === isOdd));
   }
 
-  /** What leaves for an instance at `to` in the place of a message of the Process. */
+  /** Returns the messages to send to `to` in place of the process's outgoing message. */
   say(to: NodeId, target: InstanceName, message: unknown): readonly Uttered[] {
     const { forgery, spec } = this.#options;
     forgery.learn(message, this.#context);
@@ -85,15 +97,15 @@ export class Liar {
   }
 
   /**
-   * What leaves for an instance at `to` in the place of a snapshot's announcement, and the snapshot with it; null for nothing. There is
-   * one snapshot, so nothing is said twice.
+   * Returns the message to send in place of a snapshot announcement, or null to drop it with its snapshot.
+   * There is only one snapshot, so the announcement is never duplicated.
    */
   hand(to: NodeId, target: InstanceName, announcement: unknown): Uttered | null {
-    // Apart from messages: an announcement that is repeated alone would announce nothing.
+    // Use a separate replay history, because an announcement replayed without its snapshot is meaningless.
     return this.say(to, `${target} snapshots`, announcement)[0] ?? null;
   }
 
-  /** What the liar adds when a message comes in. */
+  /** Returns the extra messages that the node injects when it receives `message`. */
   hear(message: unknown): readonly Remark[] {
     const { forgery, spec, voters, self } = this.#options;
     forgery.learn(message, this.#context);
@@ -112,7 +124,7 @@ export class Liar {
     });
   }
 
-  /** What these strategies, one after the other, make of a message. */
+  /** Passes a message through the given strategies in order. */
   #pass(among: readonly Strategy[], to: NodeId, target: InstanceName, message: unknown): readonly Uttered[] {
     let said = now(message);
     for (const each of among) {
@@ -168,12 +180,12 @@ export class Liar {
     }
   }
 
-  /** The lie where one can be made, and the truth where not. */
+  /** Applies the mutation if it fits the message, and otherwise leaves the message unchanged. */
   #lie(message: unknown, lie: Lie): readonly Uttered[] {
     return now(this.#options.forgery.forge(message, lie, this.#context) ?? message);
   }
 
-  /** To these, nothing that helps. */
+  /** Drops or corrupts a message to a targeted node. */
   #target(message: unknown): readonly Uttered[] {
     if (nextChance(this.#random, 0.5)) return [];
     return this.#lie(
@@ -182,7 +194,7 @@ export class Liar {
     );
   }
 
-  /** The own word, and the same in everybody else's name. */
+  /** Returns the message together with a forged copy in the name of every other voter. */
   #asOthers(message: unknown): readonly Uttered[] {
     const { forgery, voters, self } = this.#options;
     const forged = voters
@@ -201,8 +213,9 @@ export class Liar {
   }
 
   /**
-   * The club helps nobody to lead but its own: where it is larger than the group bears, that brings about a reign of one of them. In
-   * that each half of the others is shown another order of the same requests, and agreed with.
+   * Withholds proposals and votes unless the leader is a colluder. With more colluders than the protocol
+   * tolerates, this forces one of them to become leader. The colluders then show each half of the other nodes
+   * a different order of the same requests, and vote for both.
    */
   #collude(to: NodeId, message: unknown): readonly Uttered[] {
     const { forgery, spec, voters } = this.#options;
@@ -213,7 +226,7 @@ export class Liar {
   }
 }
 
-/** Of a protocol in which nobody has said how to lie: there is nothing to make of a message. */
+/** The mutator for protocols that define none. It never alters a message. */
 const truthful: Forgery<unknown> = {
   wordOf: () => ({ kind: 'other', leader: null }),
   learn: () => undefined,

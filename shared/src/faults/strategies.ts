@@ -1,6 +1,6 @@
 import { type Forgery, forgedStrategies } from '../core/index.js';
 
-/** How a node lies; by these names everywhere. */
+/** The names of all Byzantine strategies, as used in the API, in scenarios and in the UI. */
 export const strategies = [
   'silent',
   'delaying',
@@ -18,7 +18,10 @@ export const strategies = [
 ] as const;
 export type Strategy = (typeof strategies)[number];
 
-/** The ways to lie that mean something in a protocol; `forgery` is its own, undefined where nobody has said how its messages are forged. */
+/**
+ * Returns the Byzantine strategies that apply to a protocol, given its message mutator. Without a mutator,
+ * only the strategies that do not alter messages apply.
+ */
 export function strategiesIn(forgery: Pick<Forgery<never>, 'strategies'> | undefined): readonly Strategy[] {
   const forged: readonly string[] = forgery === undefined ? [] : (forgery.strategies ?? forgedStrategies);
   return strategies.filter((strategy) => !isForged(strategy) || forged.includes(strategy));
@@ -28,11 +31,11 @@ function isForged(strategy: Strategy): boolean {
   return forgedStrategies.some((forged) => forged === strategy);
 }
 
-/** Who lies, and how. Liars with equal `plan`s and one `club` act together. */
+/** Describes a node's Byzantine behaviour. Nodes with the same `plan` and `colluders` act together. */
 export type LiarSpec = {
-  /** At least one, each once. Each lies about what those before it let through. */
+  /** At least one strategy, without duplicates. Each is applied to the output of the previous one. */
   readonly strategies: readonly Strategy[];
   readonly plan: number;
-  /** All that share the plan, this node included. */
+  /** All nodes that share the plan, including this one. */
   readonly club: readonly string[];
 };

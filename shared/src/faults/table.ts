@@ -1,19 +1,24 @@
 import type { NodeId } from '../core/index.js';
 import { concerns, type FaultEntry, type LinkFault } from './faults.js';
 
-/** The faults, and how many messages each has touched at this node. */
+/**
+ * The serialized form of a `FaultTable`: its faults, and how many messages each has affected at this node.
+ */
 export type FaultsImage = {
   readonly entries: readonly FaultEntry[];
   readonly touched: readonly (readonly [fault: string, count: number])[];
 };
 
-/** The faults of one run, asked for by link, with a count of the messages that each has touched at this node. */
+/**
+ * Holds the faults of one run, looks them up by link, and counts the messages that each has affected at this
+ * node.
+ */
 export class FaultTable {
   #entries: readonly FaultEntry[] = [];
   #byLink = new Map<string, readonly FaultEntry<LinkFault>[]>();
   readonly #touched = new Map<string, number>();
 
-  /** Replaces all faults; the counts of those that stay are kept. */
+  /** Replaces all faults, keeping the counts of those that remain. */
   replace(entries: readonly FaultEntry[]): void {
     this.#entries = entries;
     this.#byLink.clear();
@@ -30,7 +35,7 @@ export class FaultTable {
     for (const [fault, count] of touched) this.#touched.set(fault, count);
   }
 
-  /** The faults on messages from `from` to `to`, in the order in which they were set. */
+  /** Returns the faults that apply to messages from `from` to `to`, in the order in which they were set. */
   on(from: NodeId, to: NodeId): readonly FaultEntry<LinkFault>[] {
     if (this.#entries.length === 0) return [];
     const key = `${from}>${to}`;
@@ -44,7 +49,7 @@ export class FaultTable {
     return entries;
   }
 
-  /** The first fault of `kind` on that link, if there is one. */
+  /** Returns the first fault of the given kind on a link, if there is one. */
   find(kind: LinkFault['kind'], from: NodeId, to: NodeId): FaultEntry<LinkFault> | undefined {
     return this.on(from, to).find((entry) => entry.fault.kind === kind);
   }
@@ -53,7 +58,7 @@ export class FaultTable {
     this.#touched.set(entry.id, (this.#touched.get(entry.id) ?? 0) + 1);
   }
 
-  /** How many messages each fault has touched at this node, by fault id. */
+  /** Returns the number of messages that each fault has affected at this node, by fault id. */
   counts(): { readonly [fault: string]: number } {
     return Object.fromEntries(this.#touched);
   }

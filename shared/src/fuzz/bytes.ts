@@ -1,9 +1,9 @@
 import { nextInt, nextUint32, pick, type RandomState } from '../core/index.js';
 
-/** No mutation makes more of its input than this. */
+/** Maximum length of a mutation's output. */
 const bytesMax = 64 * 1024;
 
-/** Up to `lengthMax` bytes of anything. */
+/** Returns up to `maxLength` random bytes. */
 export function randomBytes(random: RandomState, lengthMax: number): Uint8Array<ArrayBuffer> {
   return Uint8Array.from({ length: nextInt(random, 0, lengthMax) }, () => nextUint32(random) & 0xff);
 }
@@ -23,7 +23,7 @@ const cut: Change = (random, bytes) => bytes.slice(0, nextInt(random, 0, bytes.l
 
 const extend: Change = (random, bytes) => joined(bytes, randomBytes(random, 32));
 
-/** Lengths stand in one, two or four bytes: each of these says something else about what follows. */
+/** Overwrites one, two or four bytes, the sizes of a length field, with a boundary value. */
 const lieAboutLength: Change = (random, bytes) => {
   const changed = bytes.slice();
   const at = nextInt(random, 0, Math.max(0, changed.length - 1));
@@ -32,7 +32,7 @@ const lieAboutLength: Change = (random, bytes) => {
   return changed;
 };
 
-/** MessagePack's heads of strings, data, lists and maps, with the type that is used nowhere. */
+/** MessagePack type bytes for scalars, strings, binary data, arrays and maps, and the reserved byte 0xc1. */
 const heads = [0xc0, 0xc1, 0xc3, 0xc6, 0xca, 0xcb, 0xcf, 0xd3, 0xdb, 0xdd, 0xdf, 0x90, 0x80, 0xd4] as const;
 
 const otherHead: Change = (random, bytes) => {
@@ -60,7 +60,7 @@ const splice: Change = (random, bytes, other) =>
 
 const changes = [flipBit, cut, extend, lieAboutLength, otherHead, repeatPart, swapParts, splice] as const;
 
-/** `bytes` changed in one to three places, perhaps with a part of `other`. The input stays as it is. */
+/** Returns a copy of `bytes` with one to three random mutations, which may splice in part of `other`. */
 export function mutateBytes(
   random: RandomState,
   bytes: Uint8Array,

@@ -4,8 +4,9 @@ import { mutateBytes, randomBytes } from './bytes.js';
 import { mutateValue } from './values.js';
 
 /**
- * Hostile bytes in the place of `valid`, which are `headBytes` of head and a value of the codec: a fifth of anything, two
- * fifths of changed bytes, and two fifths of the value changed and encoded again.
+ * Generates a malformed input from `valid` samples, each of which is `headerBytes` of header and an encoded
+ * value. One fifth of the outputs are random bytes, two fifths are byte mutations, and two fifths are
+ * re-encoded value mutations.
  */
 export function fuzzBytes(
   random: RandomState,
@@ -26,7 +27,7 @@ export function fuzzBytes(
   return bytes;
 }
 
-/** Null for what our own encoder refuses to make: it is nested too deeply. */
+/** Encodes a value, or returns null if the encoder rejects it for being nested too deeply. */
 function encoded(value: unknown): Uint8Array | null {
   try {
     return encodeValue(value);

@@ -1,4 +1,7 @@
-/** Refusals by name: any other error, though a boundary caught it, is a fault of our own code. */
+/**
+ * Names of the errors that reject invalid input. Any other error indicates a bug, even if a boundary catches
+ * it.
+ */
 const refusals: ReadonlySet<string> = new Set([
   'WireError',
   'MessageError',

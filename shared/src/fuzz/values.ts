@@ -2,7 +2,7 @@ import { counterMax, nextFloat, nextInt, pick, type RandomState } from '../core/
 
 type Fields = { readonly [name: string]: unknown };
 
-/** Of a list whose items are repeated; what is as long as this already stays so long. */
+/** Length of a list that is filled with one repeated item. Longer lists are left unchanged. */
 const repeatedItemsMax = 200;
 const longText = 'x'.repeat(5_000);
 
@@ -12,7 +12,7 @@ function isFields(value: unknown): value is Fields {
   );
 }
 
-/** How many values a value is made of, itself included, at any depth; a string and binary data counts once per 64 units. */
+/** Counts a value and all values nested in it. Strings and binary data count once more per 64 units. */
 export function sizeOf(value: unknown): number {
   let size = 0;
   const todo: unknown[] = [value];
@@ -27,7 +27,9 @@ export function sizeOf(value: unknown): number {
   return size;
 }
 
-/** A copy with one value in it, at any depth, changed into something that its reader may not expect. */
+/**
+ * Returns a copy in which one value, at any depth, is replaced by something that its reader may not expect.
+ */
 export function mutateValue(random: RandomState, value: unknown, other: unknown): unknown {
   let left = Math.floor(nextFloat(random) * sizeOf(value));
   const copy = (part: unknown): unknown => {
@@ -84,7 +86,7 @@ function hostileFields(random: RandomState, fields: Fields): Fields {
   const entries = Object.entries(fields);
   const at = nextInt(random, 0, Math.max(0, entries.length - 1));
   const name = pick(random, ['__proto__', 'constructor', 'more', 'n1', 'toString']);
-  // Not as a literal: that would set the prototype.
+  // An object literal with a `__proto__` key would set the prototype instead.
   const more = Object.fromEntries([...entries, [name, { polluted: true }]]);
   return pick(random, [more, Object.fromEntries(entries.toSpliced(at, 1))]);
 }

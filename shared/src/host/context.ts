@@ -22,7 +22,7 @@ export type StepObserver = (
   effects: readonly Effect<unknown>[],
 ) => void;
 
-/** What the runs of one host share. */
+/** The state and services shared by all runs of one runtime. */
 export type HostContext = {
   readonly self: NodeId;
   readonly room: string;
@@ -40,14 +40,15 @@ export type HostContext = {
   readonly onStep: StepObserver | null;
   readonly fail: (why: string, cause: Error) => void;
   /**
-   * Does what a frame of `from` gives cause to. What goes wrong there is its sender's fault, is told as that, and ends nothing: a frame may
-   * wait for its time or for a check, when nobody catches anything any more.
+   * Runs work triggered by a frame from `from`. An exception is reported as a violation by that peer and does
+   * not stop the node. Needed because a frame may be processed later, after a delay or a signature check,
+   * when no caller can catch the exception.
    */
   readonly heed: (from: NodeId, work: () => void) => void;
-  /** Tells every Process when the machine has slept; called before anything else reaches one. */
+  /** Notifies every `Process` if the machine has slept. Called before any other event is dispatched. */
   readonly noticeSleep: () => void;
   readonly recordInputs: InputLimits | null;
-  /** Whether this node may ask for other voters or another leader. */
+  /** Returns whether a node may request a change of voters or leader. */
   readonly isAdministrator: (node: NodeId) => boolean;
   readonly membershipOf: (run: RunId) => Membership | null;
 };

@@ -8,7 +8,7 @@ import {
 } from '../detector/index.js';
 import { Lab, type LabNode, type ToyMessage, type ToyOptions, toyProtocol } from '../sim/testing/index.js';
 
-/** The toy protocol on top of the failure detector: what a protocol does to stand on it. */
+/** The toy protocol layered on the failure detector, showing how a protocol uses it. */
 const stack: AnyProtocol = {
   ...toyProtocol,
   parseMessage: (body, to) =>
@@ -38,12 +38,12 @@ function suspected(node: LabNode): string[] {
   );
 }
 
-/** Lets time pass until it is so, ten seconds at most. */
+/** Advances time until the condition holds, for at most ten seconds. */
 function waitUntil(lab: Lab, isSo: () => boolean): void {
   for (let i = 0; i < 100 && !isSo(); i++) lab.run(100);
 }
 
-it('a protocol that stands on the failure detector hears whom it suspects, and whom it trusts again', () => {
+it('a protocol that uses the failure detector receives suspect after a crash and trust after a restart', () => {
   const lab = startStack();
   const [watcher, other, victim] = [lab.node(1), lab.node(2), lab.node(3)];
   expect(suspected(watcher)).toEqual([]);
@@ -59,7 +59,7 @@ it('a protocol that stands on the failure detector hears whom it suspects, and w
   expect(suspected(other)).toEqual(['suspect n3', 'trust n3']);
 });
 
-it('in slow motion it suspects nobody who lives', () => {
+it('the failure detector suspects no running node in slow motion', () => {
   const lab = startStack();
   for (const { host } of lab.nodes) host.setPace(1 / 40, false);
   lab.run(120_000);

@@ -12,8 +12,8 @@ const persist = (write: number): ToyEffect => ({
   ops: [{ kind: 'set', key: 'k', value: write }],
 });
 
-describe('the host carries effects out', () => {
-  it('in order', () => {
+describe('performing effects', () => {
+  it('performs effects in order', () => {
     const lab = new Lab({ nodes: 2 }).start();
     lab
       .node(1)
@@ -28,14 +28,14 @@ describe('the host carries effects out', () => {
     expect(lab.node(1).indications).toEqual(['x', 'y']);
   });
 
-  it('notifies as it is asked', () => {
+  it('passes a notify effect to onNotify', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const notice = { kind: 'fired', watch: 7, index: 9 } as const;
     lab.node(1).do([{ type: 'notify', notice }]);
     expect(lab.node(1).notices).toEqual([notice]);
   });
 
-  it('stamps events with the lab clock, which never goes back', () => {
+  it('stamps events with monotonic cluster time', () => {
     const lab = new Lab({ nodes: 2 }).start();
     for (let i = 0; i < 5; i++) {
       lab.node(1).say(lab.node(2), `${i}`);
@@ -46,7 +46,7 @@ describe('the host carries effects out', () => {
     expect(times.at(-1)).toBeGreaterThan(times[0] ?? 0);
   });
 
-  it('hands a Process what it sends to itself after the effects of the same step, not within them', () => {
+  it('delivers a message to self only after all effects of the current step', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([say('n1', 'to myself'), { type: 'indicate', output: 'same step' }]);
     const [step, next] = lab.node(1).steps.slice(-2);
@@ -56,7 +56,7 @@ describe('the host carries effects out', () => {
   });
 });
 
-it("a node's own store can be looked into, as far as it has applied the log", () => {
+it("a local query reads the store as of the node's applied index", () => {
   const lab = new Lab({ nodes: 1 }).start();
   const put = encodeOperation({ op: 'put', path: '/x', value: 7 });
   const commands = [
@@ -74,8 +74,8 @@ it("a node's own store can be looked into, as far as it has applied the log", ()
   expect(held()).toMatchObject({ ok: true, value: 7, version: 1 });
 });
 
-describe('a send that waits for a write', () => {
-  it('leaves only when the write is durable', () => {
+describe('a send that depends on a write', () => {
+  it('is sent only once the write is durable', () => {
     const lab = new Lab({ nodes: 2, flushMs: 50 }).start();
     lab.node(1).do([persist(1), say('n2', 'promise', 1), say('n2', 'no promise')]);
     lab.run(45);
@@ -84,7 +84,7 @@ describe('a send that waits for a write', () => {
     expect(lab.node(2).texts()).toEqual(['no promise', 'promise']);
   });
 
-  it('leaves at once when the write was durable before', () => {
+  it('is sent immediately if the write is already durable', () => {
     const lab = new Lab({ nodes: 2, flushMs: 5 }).start();
     lab.node(1).do([persist(1)]);
     lab.run(20);
@@ -93,14 +93,14 @@ describe('a send that waits for a write', () => {
     expect(lab.node(2).texts()).toEqual(['late promise']);
   });
 
-  it('leaves before what the Process sends when it learns of the write', () => {
+  it('is sent before the messages that the process sends on the persisted event', () => {
     const lab = new Lab({ nodes: 2, toy: { on: { persisted: [say('n2', 'second')] } } }).start();
     lab.node(1).do([persist(1), say('n2', 'first', 1)]);
     lab.run(20);
     expect(lab.node(2).texts()).toEqual(['first', 'second']);
   });
 
-  it('never leaves when the node crashes first', () => {
+  it('is never sent if the node crashes first', () => {
     const lab = new Lab({ nodes: 2, flushMs: 50 }).start();
     lab.node(1).do([persist(1), say('n2', 'promise', 1)]);
     lab.run(20);
@@ -109,7 +109,7 @@ describe('a send that waits for a write', () => {
     expect(lab.node(2).texts()).toEqual([]);
   });
 
-  it('waits for its own write alone, in the order of the writes', () => {
+  it('waits only for its own write and is released in write order', () => {
     const lab = new Lab({ nodes: 2, flushMs: 10 }).start();
     lab.node(1).do([persist(1), persist(2), say('n2', 'after 2', 2), say('n2', 'after 1', 1)]);
     lab.run(100);
@@ -123,8 +123,8 @@ describe('a send that waits for a write', () => {
   });
 });
 
-describe('a node that cannot go on', () => {
-  it('crashes once when its disk fails, and sends nothing of what waited for it', () => {
+describe('fatal node failures', () => {
+  it('crashes once when the disk fails and sends none of the held messages', () => {
     const lab = new Lab({ nodes: 2 }).start();
     lab.node(1).disk.failNext();
     lab.node(1).do([persist(1), persist(2), say('n2', 'promise', 1)]);
@@ -134,7 +134,7 @@ describe('a node that cannot go on', () => {
     expect(lab.node(1).traced('crashed')).toHaveLength(1);
   });
 
-  it('crashes when a rule of its Process does not hold, and takes no more steps', () => {
+  it('crashes and takes no more steps when an assertion in the process fails', () => {
     const lab = new Lab({ nodes: 2 }).start();
     lab.node(1).hear('n2', { type: 'break', rule: 'toys never break' });
     const steps = lab.node(1).steps.length;
@@ -145,22 +145,22 @@ describe('a node that cannot go on', () => {
     expect(lab.node(1).steps.length).toBe(steps);
   });
 
-  it('crashes when its state can no longer be shown, instead of failing at every look', () => {
+  it('crashes once when observing the process throws', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).hear('puppeteer', { type: 'say', text: 'be unshowable' });
     lab.run(50);
     expect(lab.node(1).failures).toEqual([expect.stringContaining('a toy can be shown')]);
   });
 
-  it('crashes when a Process numbers its writes wrongly', () => {
+  it('crashes when a process reuses a write id', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([persist(3)]);
     lab.run(10);
     lab.node(1).do([persist(3)]);
-    expect(lab.node(1).failures).toEqual([expect.stringContaining('write ids rise')]);
+    expect(lab.node(1).failures).toEqual([expect.stringContaining('write ids increase')]);
   });
 
-  it('carries out no effect after the one that ended it', () => {
+  it('performs no further effects after a fatal one', () => {
     const lab = new Lab({ nodes: 2 }).start();
     const to = 'n2';
     lab
@@ -180,7 +180,7 @@ describe('timers', () => {
       .seen('timeout')
       .map(({ timer }) => timer);
 
-  it('fire once, at their time', () => {
+  it('fires a timer once, at its due time', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const setAtMs = lab.scheduler.nowMs;
     lab.node(1).do([set('t', 30)]);
@@ -188,7 +188,7 @@ describe('timers', () => {
     expect(lab.node(1).seen('timeout')).toEqual([{ type: 'timeout', timer: 't', now: setAtMs + 30 }]);
   });
 
-  it('are replaced when they are set again', () => {
+  it('replaces a timer that is set again', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([set('t', 30)]);
     lab.run(20);
@@ -199,21 +199,21 @@ describe('timers', () => {
     expect(fired(lab)).toEqual(['t']);
   });
 
-  it('do not fire once they are cancelled', () => {
+  it('does not fire a cancelled timer', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([set('t', 30), set('u', 30), { type: 'cancelTimer', timer: 't' }]);
     lab.run(100);
     expect(fired(lab)).toEqual(['u']);
   });
 
-  it('that are due together fire in the order in which they were set', () => {
+  it('fires timers with the same due time in the order they were set', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([set('b', 30), set('a', 30), set('c', 10)]);
     lab.run(100);
     expect(fired(lab)).toEqual(['c', 'b', 'a']);
   });
 
-  it('can be fired before they are due, once', () => {
+  it('fires a timer early on request, and only once', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([set('t', 30), set('u', 40)]);
     const server = lab.node(1).host.run(labRun)?.instance('server');
@@ -224,7 +224,7 @@ describe('timers', () => {
     expect(fired(lab)).toEqual(['t', 'u']);
   });
 
-  it('end with the run, and with the node', () => {
+  it('cancels timers when the run stops', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([set('t', 30)]);
     lab.node(1).host.stopRun('run1');

@@ -9,8 +9,8 @@ const say = (to: string, text: string): ToyEffect => ({ type: 'send', to, messag
 const note: ToyEffect = { type: 'note', code: 'a-note', data: {} };
 const started = (node: LabNode, instance: string): number => node.seen('start', instance).length;
 
-describe('a host that is closed', () => {
-  it('starts nothing, takes nothing, and ends once', () => {
+describe('a closed runtime', () => {
+  it('starts no runs, ignores frames and can be closed twice', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const { host } = lab.node(1);
     host.close();
@@ -21,7 +21,7 @@ describe('a host that is closed', () => {
     expect(lab.node(1).violations).toEqual([]);
   });
 
-  it('tells whoever asks again, when its request was answered with stopped, the same', () => {
+  it('fails a request with stopped, even when it is retried from the callback', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const { host } = lab.node(1);
     lab.startRun(lab.node(1), { instances: ['client'] });
@@ -39,8 +39,8 @@ describe('a host that is closed', () => {
   });
 });
 
-describe('a run', () => {
-  it('that there is not can be told anything, and nothing happens', () => {
+describe('runs', () => {
+  it('ignores calls for an unknown run', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const { host } = lab.node(1);
     host.stopRun('none');
@@ -51,7 +51,7 @@ describe('a run', () => {
     expect([lab.node(1).failures, host.run('none')]).toEqual([[], undefined]);
   });
 
-  it('gets further instances while it goes on, which hear who is up; those that it has go on as they are', () => {
+  it('adds instances to a running run and reports connected peers to them without restarting the others', () => {
     const lab = new Lab({ nodes: 3 }).start();
     const node = lab.node(1);
     lab.startRun(node, { run: 'run2', instances: ['client'] });
@@ -62,11 +62,11 @@ describe('a run', () => {
     node.host.extendRun('run2', ['client', 'server']);
     lab.run(10);
     expect([started(node, 'client'), started(node, 'server')]).toEqual([0, 1]);
-    // To a Process a link that is cut both ways is none.
+    // The process sees a link that is partitioned in both directions as down.
     expect(node.seen('peerUp').map(({ peer }) => peer)).toEqual(['n2']);
   });
 
-  it('is ready once, when the last of its instances has started', () => {
+  it('calls ready once, after the last instance has started', () => {
     const lab = new Lab({ nodes: 1 });
     const node = lab.node(1);
     node.boot();
@@ -76,7 +76,7 @@ describe('a run', () => {
     expect(startedBy).toEqual([[1, 1]]);
   });
 
-  it('without a server or a client has nobody who could be asked, fired or waited for', () => {
+  it('rejects requests and steps in a run without a server or client', () => {
     const lab = new Lab({ nodes: 1 });
     const node = lab.node(1);
     node.boot();
@@ -88,7 +88,7 @@ describe('a run', () => {
     expect(node.host.step(labRun, fire)).toBe('nothing-waits');
   });
 
-  it('hands its client what an administrator asks, where voters can change', () => {
+  it("passes an administrator's request to the client if the protocol supports changing voters", () => {
     const lab = new Lab({ nodes: 1 }).start();
     const protocol = { ...toyProtocol, voters: { ...toyProtocol.voters, canChange: true } };
     lab.startRun(lab.node(1), { protocol });
@@ -99,8 +99,8 @@ describe('a run', () => {
   });
 });
 
-describe('a node that can’t go on', () => {
-  it('says so in the name of no run, where it runs none any more', () => {
+describe('fatal node failures', () => {
+  it('traces the crash with an empty run id when no run is active', () => {
     const lab: Lab = new Lab({
       nodes: 1,
       host: {
@@ -115,7 +115,7 @@ describe('a node that can’t go on', () => {
     expect(lab.node(1).traced('crashed')).toMatchObject([{ run: '' }]);
   });
 
-  it('hands nothing more to a Process, though the reason came with news that all are told first', () => {
+  it('dispatches no further events after a failure while handling clockJumped', () => {
     const broken: ToyEffect = { type: 'takeSnapshot', index: 9, meta: null, ops: [] };
     const lab = new Lab({ nodes: 1, toy: { on: { clockJumped: [broken] } } }).start();
     const node = lab.node(1);
@@ -128,7 +128,7 @@ describe('a node that can’t go on', () => {
     expect(node.steps.map(({ event }) => event.type)).toEqual(['clockJumped']);
   });
 
-  it('starts no Process whose disk was being opened', () => {
+  it('does not start a process whose disk was still opening at the failure', () => {
     const broken: ToyEffect = { type: 'takeSnapshot', index: 9, meta: null, ops: [] };
     const lab = new Lab({ nodes: 1, toy: { on: { clockJumped: [broken] } } }).start();
     const node = lab.node(1);
@@ -139,7 +139,7 @@ describe('a node that can’t go on', () => {
     expect(node.steps.map(({ event }) => event.type)).toEqual(['clockJumped']);
   });
 
-  it('is one whose disk can’t be opened, or can’t write a snapshot', () => {
+  it('fails when the disk cannot be opened or cannot write a snapshot', () => {
     const lab = new Lab({ nodes: 2 }).start();
     const [opening, writing] = [lab.node(1), lab.node(2)];
     for (const { disk } of lab.nodes) disk.failNext();
@@ -159,7 +159,7 @@ describe('a node that can’t go on', () => {
   it.each<[string, ToyEffect]>([
     ['write', { type: 'persist', write: 1, ops: [] }],
     ['snapshot', { type: 'takeSnapshot', index: 0, meta: null, ops: [] }],
-  ])('is none because a %s fails that a stopped run had begun', (_what, effect) => {
+  ])('ignores the failure of a %s that a stopped run had started', (_what, effect) => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).disk.failNext();
     lab.node(1).do([effect]);
@@ -168,7 +168,7 @@ describe('a node that can’t go on', () => {
     expect(lab.node(1).failures).toEqual([]);
   });
 
-  it('is one that can’t be shown, though its Process goes on', () => {
+  it('fails at the next trace flush when the state cannot be observed', () => {
     const protocol = withProcess(toyProtocol, 'server', ({ observe }) => ({
       standing: () => ({ role: 'toy', reign: 1, leader: null }),
       observe,
@@ -179,12 +179,12 @@ describe('a node that can’t go on', () => {
     lab.node(1).hear('n2', { type: 'say', text: 'be unshowable' });
     expect(lab.node(1).failures).toEqual([]);
     lab.run(20);
-    expect(lab.node(1).failures).toEqual([expect.stringContaining('its state could not be shown')]);
+    expect(lab.node(1).failures).toEqual([expect.stringContaining('its state could not be observed')]);
   });
 });
 
-describe('the trace', () => {
-  /** A lab whose first node hands on its trace batch by batch. */
+describe('tracing', () => {
+  /** Creates a harness that collects the first node's trace batches. */
   function batching(protocol: AnyProtocol = toyProtocol) {
     const batches: (readonly TraceEvent[])[] = [];
     const lab = new Lab({ nodes: 2, host: { onTrace: (batch) => batches.push(batch) } });
@@ -198,7 +198,7 @@ describe('the trace', () => {
     return { lab, node, batches, told };
   }
 
-  it('goes in one batch for each interval, and in none while nothing happens', () => {
+  it('flushes one batch per interval and none while idle', () => {
     const { lab, node, batches } = batching();
     node.do([note, note]);
     node.do([note]);
@@ -214,7 +214,7 @@ describe('the trace', () => {
     expect(batches).toHaveLength(2);
   });
 
-  it('leaves out more, or less, as it is asked', () => {
+  it('applies changed trace rate limits', () => {
     const { lab, node, told } = batching();
     node.host.traceEvery(10, { ...everything, eventsBurst: 3, eventsPerSecond: 0 });
     for (let i = 0; i < 9; i++) node.do([note]);
@@ -222,14 +222,14 @@ describe('the trace', () => {
     expect(told('note').length).toBeLessThanOrEqual(3);
   });
 
-  it('tells the state of an instance only where it is another', () => {
+  it('emits a state event only for instances whose state changed', () => {
     const { lab, node, told } = batching();
     node.do([note], 'client');
     lab.run(50);
     expect(told('state').map(({ instance }) => instance)).toEqual(['client']);
   });
 
-  it('has a keyframe of each instance that has started, and of no other', () => {
+  it('emits keyframes only for instances that have started', () => {
     const { lab, node, told } = batching();
     lab.startRun(node, { run: 'run2' });
     node.host.keyframe();
@@ -240,7 +240,7 @@ describe('the trace', () => {
     ]);
   });
 
-  it('tells of links, and of messages that had none to leave by or were dropped', () => {
+  it('traces link changes and messages lost to a drop or a missing link', () => {
     const { lab, node, told } = batching();
     node.host.peerDown('n2');
     node.host.setFaults(labRun, [{ id: 'f', fault: parseFault({ kind: 'drop', from: 'n1', to: 'n2' }) }]);
@@ -255,7 +255,7 @@ describe('the trace', () => {
     ]);
   });
 
-  it('tells of a broadcast that a Process has delivered, now or before it restarted', () => {
+  it('traces both new and recovered broadcast deliveries', () => {
     const { lab, node, told } = batching();
     const delivery = (sequence: number): Delivery => ({
       type: 'delivery',
@@ -270,14 +270,14 @@ describe('the trace', () => {
       { type: 'indicate', output: 'something else' },
     ]);
     lab.run(20);
-    const id = { origin: 'n2', incarnation: 3, bytes: 1 };
+    const id = { origin: 'n2', originIncarnation: 3, bytes: 1 };
     expect(told('delivery')).toMatchObject([
       { ...id, sequence: 1, isRecovered: false },
       { ...id, sequence: 2, isRecovered: true },
     ]);
   });
 
-  it('tells what others have said to the server that nobody signs, once', () => {
+  it('traces the unsigned claims received by the server once', () => {
     const rules = {
       ...toyProtocol.rules,
       sayings: (message: unknown, self: string) => [
@@ -293,7 +293,7 @@ describe('the trace', () => {
     ]);
   });
 
-  it('calls no frame a lost message that is none', () => {
+  it('does not trace a stale non-message frame as a lost message', () => {
     const { lab, node, told } = batching();
     const ack = {
       kind: 'snapshotAck',

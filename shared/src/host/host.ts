@@ -17,36 +17,39 @@ import type { RequestAnswer } from './user-requests.js';
 
 export type HostOptions = {
   readonly self: NodeId;
-  /** The room's code; signatures cover it. */
+  /** The room code, which is included in every signed statement. */
   readonly room?: string;
-  /** Rises with each start of this node's host; told apart from earlier lives by it. */
+  /** The incarnation number, which increases each time this node's runtime starts. */
   readonly life: number;
   readonly seed: number;
   readonly ports: HostPorts;
-  /** Makes what carries a run out; a page loads that after it has joined its room. */
+  /** Creates a `Run`. Injected so that a page can load that code after joining its room. */
   readonly createRun: CreateRun;
-  /** The machine's time in ms since 1970, for the trace alone. */
+  /** Returns Unix time in ms. Used only for trace timestamps. */
   readonly wallMs: () => number;
-  /** Whole batches of this node's trace events; null where nobody reads them. */
+  /** Receives this node's trace events in batches. Null disables tracing. */
   readonly onTrace: ((events: readonly TraceEvent[]) => void) | null;
-  /** How often, in real ms, the trace is handed on. */
+  /** Interval between trace flushes, in real ms. */
   readonly traceEveryMs: number;
-  /** What of it may be left out is told so often; the rest is counted. */
+  /** Rate limits for droppable trace events. Events over the limits are only counted. */
   readonly traceLimits: TraceLimits;
-  /** The node can't go on. Whoever made the host ends it, as a crash. */
+  /** Called when the node cannot continue. The owner of the runtime must treat this as a crash. */
   readonly onFailure: (why: string, cause: Error) => void;
-  /** A frame that was malformed, of another version, or no message of its protocol. */
+  /** Called for a frame that is malformed, has another version, or is not a valid message of its protocol. */
   readonly onViolation: (from: NodeId, error: Error) => void;
-  /** A client Process tells its user something unasked. */
+  /** Called when a client `Process` has a notification for its user. */
   readonly onNotify?: (run: RunId, notice: Notice) => void;
-  /** What a Process indicates that no other instance of its node stands on. */
+  /** Called with a `Process` output that no other instance on this node consumes. */
   readonly onIndicate?: (run: RunId, instance: InstanceName, output: unknown) => void;
-  /** This node holds two statements of one signer that exclude each other. */
+  /** Called when this node holds two conflicting statements from one signer. */
   readonly onEvidence?: (run: RunId, contradiction: Contradiction) => void;
   readonly onStep?: StepObserver;
-  /** Each instance keeps its newest events within these limits, with the state they start from. Off without it. */
+  /**
+   * If set, each instance records its latest events, within these limits, together with the state that
+   * preceded them.
+   */
   readonly recordInputs?: InputLimits;
-  /** Whether another node may ask for other voters or another leader; without it any may. */
+  /** Returns whether another node may request a change of voters or leader. By default any node may. */
   readonly isAdministrator?: (node: NodeId) => boolean;
   /** Returns a run's current membership. If there is none, the initial voters are its only servers and any node may be a client. */
   readonly membershipOf?: (run: RunId) => Membership | null;
@@ -60,8 +63,9 @@ export type HostParts = {
 };
 
 /**
- * Runs Processes: owns their timers, disk areas, links and trace, and the lab's controls over them (pace, pause, faults).
- * It knows no protocol and no platform: the live node, the simulator and the tests plug in their ports.
+ * Runs protocol processes. The runtime owns their timers, disk areas, links and trace, and applies speed
+ * changes, pauses and injected faults. It is independent of protocol and platform: the live node, the
+ * simulator and the tests each supply their own ports.
  */
 export class Host {
   readonly #options: HostOptions;
@@ -118,7 +122,7 @@ export class Host {
     return this.#clock.paused;
   }
 
-  /** Starts this node's instances of a run, from what its disk holds; `ready` is called once all have started. */
+  /** Starts this node's instances of a run from their state on disk. Calls `ready` once all have started. */
   startRun(spec: RunSpec, ready: () => void = () => undefined): void {
     if (this.#closed) return;
     this.stopRun(spec.run);
@@ -126,18 +130,19 @@ export class Host {
     const run = this.#options.createRun(spec, this.#context);
     this.#runs.set(spec.run, run);
     if (this.#runs.size === 1) this.#beginWatch();
-    // Nothing but a change tells it later, and a run that begins in slow motion has had none.
+    // The speed is otherwise traced only when it changes, so a run that starts in slow motion would never
+    // report it.
     this.#tracePace(spec.run);
     for (const peer of this.#peersUp) run.peer(peer, true);
     run.start(ready);
   }
 
-  /** Starts further instances of a run under way. */
+  /** Starts additional instances in a run that is in progress. */
   extendRun(id: RunId, names: readonly InstanceName[]): void {
     this.#runs.get(id)?.extend(names);
   }
 
-  /** Stops a run's instances here; its disk areas stay. */
+  /** Stops this node's instances of a run and keeps their disk areas. */
   stopRun(id: RunId): void {
     const run = this.#runs.get(id);
     if (run === undefined) return;
@@ -147,7 +152,10 @@ export class Host {
     if (this.#runs.size === 0) this.#cancelWatchdog?.();
   }
 
-  /** What `imageOf` writes down, and `restoreHost` fills; `hasNews` while the trace has something to tell. */
+  /**
+   * The internal state that `imageOf` saves and `restoreHost` fills. `hasPendingTrace` is true while a trace
+   * flush is scheduled.
+   */
   get parts(): HostParts {
     const hasNews = this.#cancelTrace !== null;
     return { context: this.#context, runs: this.#runs, peersUp: this.#peersUp, hasNews };
@@ -157,12 +165,15 @@ export class Host {
     return this.#runs.get(id);
   }
 
-  /** What happened to an instance, as far back as it is recorded; null where nothing is, or no such instance runs. */
+  /** Returns an instance's recorded inputs, or null if recording is off or the instance is not running. */
   inputs(id: RunId, name: InstanceName): InputRecording | null {
     return this.#runs.get(id)?.instance(name)?.inputs() ?? null;
   }
 
-  /** Makes a local user's request; `done` is called exactly once. Answers with its number, by which `Run#hear` knows it in an image. */
+  /**
+   * Submits a local user's request and calls `done` exactly once. Returns the request id, with which
+   * `Run#reattachRequest` can resume waiting after a checkpoint is restored.
+   */
   request(
     id: RunId,
     kind: 'propose' | 'read',
@@ -172,7 +183,7 @@ export class Host {
     return this.#runOf(id, done)?.request(kind, operation, done) ?? null;
   }
 
-  /** Makes an administrator's request: other voters, another leader. `done` is called exactly once. */
+  /** Submits an administrator's request to change the voters or the leader. Calls `done` exactly once. */
   control(id: RunId, action: ControlAction, done: (answer: RequestAnswer) => void): RequestId | null {
     return this.#runOf(id, done)?.control(action, done) ?? null;
   }
@@ -183,7 +194,10 @@ export class Host {
     return run;
   }
 
-  /** Takes a frame from the network. Bad ones are reported through `onViolation` and disturb nothing. */
+  /**
+   * Handles a frame from the network. An invalid frame is reported through `onViolation` and has no other
+   * effect.
+   */
   receive(from: NodeId, bytes: Uint8Array): void {
     if (this.#closed) return;
     this.#heed(from, () => {
@@ -203,7 +217,7 @@ export class Host {
   }
 
   peerUp(peer: NodeId): void {
-    // Whoever goes on from an image knows it already.
+    // A runtime restored from a checkpoint already knows its peers.
     if (this.#peersUp.has(peer)) return;
     this.#peersUp.add(peer);
     for (const run of this.#runs.values()) run.peer(peer, true);
@@ -214,7 +228,10 @@ export class Host {
     for (const run of this.#runs.values()) run.peer(peer, false);
   }
 
-  /** Makes this node lie in a run, or tell the truth again. Throws `RangeError` where the protocol can't be lied in so. */
+  /**
+   * Makes this node Byzantine in a run, or correct again if `spec` is null. Throws a `RangeError` if the
+   * protocol does not support the behaviour.
+   */
   lie(id: RunId, spec: LiarSpec | null): void {
     this.#runs.get(id)?.lie(spec);
   }
@@ -223,7 +240,10 @@ export class Host {
     this.#runs.get(id)?.setFaults(entries);
   }
 
-  /** Scales the lab's time: 1 is real time, 1/40 forty times slower. Paused, no timer fires and no message is delivered. */
+  /**
+   * Sets the speed of cluster time: 1 is real time and 1/40 is forty times slower. While paused, no timer
+   * fires and no message is delivered.
+   */
   setPace(pace: number, paused: boolean): void {
     const { pace: paceBefore, paused: wasPaused } = this.#clock;
     const isChanged = pace !== paceBefore || paused !== wasPaused;
@@ -244,7 +264,7 @@ export class Host {
     this.#clock.setPaused(paused);
   }
 
-  /** Lets one thing happen in a run that is paused; null when it did. */
+  /** Performs a single step in a paused run. Returns null on success. */
   step(id: RunId, step: LabStep): StepError | null {
     if (!this.#clock.paused) return 'not-paused';
     const run = this.#runs.get(id);
@@ -252,8 +272,8 @@ export class Host {
   }
 
   /**
-   * Pauses this node as soon as its server has come to `milestone`, and says so once; null calls that off. The other
-   * nodes go on until they are told.
+   * Pauses this node as soon as its server reaches the milestone, then calls `reached` once. Passing null
+   * cancels the watch. Other nodes keep running until they are paused too.
    */
   pauseAt(id: RunId, until: Until | null, reached: () => void): void {
     this.#runs.get(id)?.watchFor(until, () => {
@@ -262,13 +282,13 @@ export class Host {
     });
   }
 
-  /** Changes how often the trace is handed on, from the next batch on (real ms), and how much of it. */
+  /** Sets the trace flush interval (real ms, effective from the next batch) and the trace rate limits. */
   traceEvery(everyMs: number, limits: TraceLimits): void {
     this.#traceEveryMs = everyMs;
     this.#recorder.limit(limits);
   }
 
-  /** Puts every instance's whole visible state into the trace, for readers that missed what came before. */
+  /** Emits each instance's complete visible state to the trace, for readers that missed earlier events. */
   keyframe(): void {
     for (const [id, run] of this.#runs) {
       for (const [name, instance] of run.instances()) {
@@ -285,7 +305,7 @@ export class Host {
     }
   }
 
-  /** Ends everything at once, as a crash does; writes under way may still reach the disk. */
+  /** Stops everything immediately, like a crash. Writes in progress may still reach the disk. */
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
@@ -298,16 +318,19 @@ export class Host {
 
   #fail(why: string, cause: Error): void {
     if (this.#closed) return;
-    // It ends every run of this node; whoever looks at one of them has to learn of it.
+    // The failure ends every run on this node, so it must appear in each run's trace.
     const runs = this.#runs.size === 0 ? [''] : [...this.#runs.keys()];
     for (const run of runs) this.#trace(run, '', { type: 'crashed', why: `${why}: ${cause.message}` });
     this.close();
-    // As it is: a Process whose rule broke is not asked what it shows.
+    // Flush without observing state, because a `Process` that violated an invariant may be inconsistent.
     while (this.#recorder.waits) this.#options.onTrace?.(this.#recorder.flush(this.#clock.nowMs()));
     this.#options.onFailure(why, cause);
   }
 
-  /** A frame of a run that has ended, or not begun here: nobody's fault, and nothing for those that run now. */
+  /**
+   * Drops a frame of a run that has ended or has not started on this node. This is not a violation by the
+   * sender.
+   */
   #dropStale(from: NodeId, frame: Frame): void {
     if (frame.kind !== 'message') return;
     const message = messageId(from, frame);
@@ -321,8 +344,9 @@ export class Host {
   }
 
   /**
-   * A machine that slept tells every Process before anything else reaches it. Where its clock stood still meanwhile, a leader would believe
-   * in a lease that has ended for everybody else: the date gives that away.
+   * Detects that the machine slept and notifies every `Process` before any other event. If the monotonic
+   * clock stopped during the sleep, a leader would keep using a lease that has expired for the other nodes,
+   * so the date is compared as well.
    */
   #noticeSleep(): void {
     const { clock } = this.#options.ports;
@@ -333,13 +357,13 @@ export class Host {
     this.#lastDateMs = dateMs;
     const { paused, pace } = this.#clock;
     if (paused || this.#closed) return;
-    // In slow motion a second missed is a moment of the lab's time, in which no belief about it went stale.
+    // In slow motion a missed second is little cluster time, too little to invalidate timing assumptions.
     if (passedMs * pace <= sleptMs && unseenMs <= stoodStillMs) return;
     const byMs = (passedMs + unseenMs) * pace;
     for (const run of this.#runs.values()) run.clockJumped(byMs);
   }
 
-  /** Nobody has to know of a sleep while nothing runs, or all stands still. */
+  /** Restarts sleep detection, which is needed only while a run is active and not paused. */
   #beginWatch(): void {
     const { clock } = this.#options.ports;
     [this.#lastSeenMs, this.#lastDateMs] = [clock.nowMs(), clock.dateMs()];
@@ -370,7 +394,7 @@ export class Host {
     this.#cancelTrace = this.#options.ports.clock.schedule(this.#traceEveryMs, () => this.#flushTrace());
   }
 
-  /** Hands on what happened since the last time, with the state that each instance has come to. */
+  /** Flushes the buffered trace events together with each instance's current state. */
   #flushTrace(): void {
     this.#cancelTrace = null;
     const { onTrace } = this.#options;
@@ -382,7 +406,7 @@ export class Host {
       }
     } catch (cause) {
       return this.#fail(
-        'its state could not be shown',
+        'its state could not be observed',
         cause instanceof Error ? cause : new Error(String(cause)),
       );
     }

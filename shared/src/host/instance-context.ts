@@ -16,10 +16,10 @@ import type { Disk } from './ports.js';
 import type { InputLimits } from './record/input-recording.js';
 import type { SilenceContext } from './store/silence.js';
 
-/** `serial` tells the snapshots of one life of an instance apart. */
+/** The latest snapshot of an instance. `serial` distinguishes the snapshots of one incarnation. */
 export type HeldSnapshot = { readonly serial: number; readonly index: Index; readonly data: Uint8Array };
 
-/** What an instance needs of the host around it. */
+/** The services that an `Instance` needs from its runtime. */
 export type InstanceContext = {
   readonly self: NodeId;
   readonly run: string;
@@ -28,47 +28,50 @@ export type InstanceContext = {
   readonly options: unknown;
   readonly seed: number;
   readonly clock: LabClock;
-  /** What the Process takes for the time. */
+  /** The clock that the `Process` reads, including any injected skew. */
   readonly ownClock: LabClock;
   readonly disk: Disk;
-  /** Whether the Process is told the digests of snapshots. */
+  /** Whether snapshot events passed to the `Process` include the snapshot's digest. */
   readonly provesSnapshots: boolean;
-  /** False in the simulator's fast runs, where nobody reads the trace. */
+  /** False in fast simulator runs, where the trace is not read. */
   readonly tracing: boolean;
   readonly trace: (body: TraceBody) => void;
-  /** Entries were applied; called while somebody reads the trace. */
+  /** Called with applied entries while tracing is on. */
   readonly committed: (entries: Extract<Effect<unknown>, { type: 'commit' }>['entries']) => void;
-  /** Reads a write of the log; null where nobody can, and each node tells what it has carried out. */
+  /**
+   * Extracts the log entry from a disk operation. Null if the protocol does not support this, in which case
+   * each node reports the entries it has executed.
+   */
   readonly entryIn: ((write: DiskOp) => WrittenEntry | null) | null;
-  /** Entries that this node is the one to tell of, in words. */
+  /** Called with the entries whose command text this node must report to the trace. */
   readonly written: (entries: readonly WrittenEntry[]) => void;
-  /** Writes of this instance, while somebody reads the trace. */
+  /** Called with this instance's disk writes while tracing is on. */
   readonly writes: (ops: readonly DiskOp[]) => void;
   readonly send: (to: NodeId, instance: InstanceName, message: unknown) => void;
-  /** A message found no room on its way out. */
+  /** Called when an outgoing message is dropped because a queue is full. */
   readonly overflow: (to: NodeId) => void;
   readonly sendSnapshot: (to: NodeId, message: unknown, snapshot: HeldSnapshot) => void;
   readonly connect: (peer: NodeId, wanted: boolean) => void;
   readonly answer: (request: RequestId, result: Uint8Array | RequestError) => void;
   readonly notify: (notice: Notice) => void;
-  /** Where its store's sessions are watched: how they end. */
-  readonly expiry: Pick<SilenceContext, 'isLeaderBelieved' | 'claim' | 'hear'> & {
+  /** Configures how sessions in the instance's store expire. */
+  readonly expiry: Pick<SilenceContext, 'trustsLeader' | 'claim' | 'reattachClaim'> & {
     readonly claimsNeeded: number;
   };
   /** Whether a node has been removed from the room. */
   readonly isRemoved: (node: NodeId) => boolean;
   readonly indicate: (output: unknown) => void;
-  /** The simulator's checkers look on here. */
+  /** Called after each step. Used by the simulator's invariant checkers. */
   readonly onStep:
     | ((state: unknown, event: ProcessEvent<unknown>, effects: readonly Effect<unknown>[]) => void)
     | null;
-  /** After each step, once its effects have been carried out. */
+  /** Called after each step, once its effects have been performed. */
   readonly stepped: (effects: readonly Effect<unknown>[]) => void;
-  /** The node can't go on: a write failed, or a rule of our own code does not hold. */
+  /** Stops the node, because a write failed or an internal assertion was violated. */
   readonly fail: (why: string, cause: Error) => void;
   readonly noticeSleep: () => void;
-  /** How much of the recording that can be run again is kept; null records nothing. */
+  /** Limits for the replayable input recording. Null disables recording. */
   readonly recordInputs: InputLimits | null;
-  /** Reads the message of a frame that came in for this instance. */
+  /** Decodes the message in a frame that this instance received. */
   readonly decode: (frame: Uint8Array) => unknown;
 };

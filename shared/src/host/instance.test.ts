@@ -11,8 +11,8 @@ const commit = (index: number, command: Uint8Array | null = null, isTentative = 
 });
 const digest = (node: LabNode): string | undefined => node.host.run(labRun)?.instance('server')?.digest;
 
-describe('what a Process has executed', () => {
-  it('tentatively is answered as such, and is not there before it is committed', () => {
+describe('executing entries', () => {
+  it('flags tentative execution and leaves the committed store unchanged until the commit', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const node = lab.node(1);
     const before = digest(node);
@@ -24,20 +24,20 @@ describe('what a Process has executed', () => {
     expect([final?.isTentative, digest(node)]).toEqual([undefined, final?.digest]);
   });
 
-  it('tentatively can be undone, and something else take its place', () => {
+  it('rolls back a tentative entry so that another can replace it', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([commit(1, openSession, true), { type: 'rollback' }, commit(1)]);
     expect(lab.node(1).seen('executed')).toHaveLength(2);
     expect(lab.node(1).failures).toEqual([]);
   });
 
-  it('is nothing where a commit holds nothing', () => {
+  it('emits no executed event for an empty commit', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([{ type: 'commit', entries: [] }]);
     expect([lab.node(1).seen('executed'), lab.node(1).failures]).toEqual([[], []]);
   });
 
-  it('is told as a broadcast where people talk by it', () => {
+  it('traces a committed broadcast command as a delivery', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const operation = encodeSaid('client', 'hello');
     const envelope = encodeEnvelope({
@@ -55,7 +55,7 @@ describe('what a Process has executed', () => {
   });
 });
 
-it('a query is answered once, as soon as the store is where it must be', () => {
+it('answers a query once, as soon as the store has applied its index', () => {
   const lab = new Lab({ nodes: 1 }).start();
   const operation = encodeOperation({ op: 'get', path: '/a' });
   const query = (atIndex: number): ToyEffect => ({ type: 'query', query: atIndex, operation, atIndex });
@@ -70,11 +70,11 @@ it('a query is answered once, as soon as the store is where it must be', () => {
   expect(answered()).toEqual(['0 at 0', '1 at 1', '2 at 2', '3 at 3']);
 });
 
-describe('an instance that starts', () => {
+describe('starting an instance', () => {
   it.each<[string, ToyEffect]>([
     ['a log', { type: 'persist', write: 1, ops: [{ kind: 'append', index: 1, value: 'one' }] }],
     ['a snapshot', { type: 'takeSnapshot', index: 0, meta: null, ops: [] }],
-  ])('says that it has recovered where there is nothing but %s', (_what, effect) => {
+  ])('reports recovery when the disk holds only %s', (_what, effect) => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([effect]);
     lab.run(20);
@@ -87,7 +87,7 @@ describe('an instance that starts', () => {
     expect(servers.map(({ recovered }) => recovered)).toEqual([false, true]);
   });
 
-  it('in a lab that is paused hears other instances at once, and users when that goes on', () => {
+  it('while paused, dispatches events from other instances but defers user requests until resumed', () => {
     const lab = new Lab({ nodes: 2 });
     const node = lab.node(1);
     node.boot();
@@ -108,7 +108,7 @@ describe('an instance that starts', () => {
     [0, 0],
     [1, 1],
   ])(
-    'keeps so many words of its neighbours until its disk is open, and %i more end the node',
+    'queues early events up to the limit, and fails the node only beyond it (%i extra)',
     (more, failures) => {
       const hello: ToyEffect = {
         type: 'send',
@@ -120,14 +120,14 @@ describe('an instance that starts', () => {
       const lab = new Lab({ nodes: 1 });
       lab.node(1).boot();
       lab.startRun(lab.node(1), { options: { on: { start } }, instances: ['server', 'client'] });
-      // The server's disk is open first.
+      // The server's disk area opens first.
       while (lab.node(1).steps.length === 0) lab.scheduler.runNext(Number.POSITIVE_INFINITY);
       expect(lab.node(1).failures).toHaveLength(failures);
     },
   );
 });
 
-it('what waits for a slow disk without end is lost, and told as that', () => {
+it('drops and traces held messages that exceed the limit while the disk is slow', () => {
   const lab = new Lab({ nodes: 2, flushMs: 1_000 });
   const node = lab.node(1);
   node.boot();
@@ -142,7 +142,7 @@ it('what waits for a slow disk without end is lost, and told as that', () => {
   expect(node.traced('sent')).toEqual([]);
 });
 
-it('a snapshot is sent only after one was taken, and nothing follows the effect that broke a rule', () => {
+it('fails on sendSnapshot before any snapshot was taken, and skips the remaining effects', () => {
   const lab = new Lab({ nodes: 1 }).start();
   const message = { type: 'say', text: 's' } as const;
   lab.node(1).do([

@@ -34,28 +34,28 @@ import { Stores, type StoresImage } from './store/stores.js';
 type AnyProcess = Process<unknown, unknown, unknown>;
 type AnyEvent = ProcessEvent<unknown>;
 type AnyEffect = Effect<unknown>;
-/** An event without its time, which is read when it is handed to the Process. */
+/** A process event without its timestamp, which is added when the event is dispatched. */
 export type EventBody = AnyEvent extends infer E
   ? E extends { now: number }
     ? Omit<E, 'now'>
     : never
   : never;
 
-/** What a node's own user, or its administrator, asks. */
+/** A request from the node's local user or administrator. */
 type RequestBody = Extract<EventBody, { type: 'propose' | 'read' | 'control' }>;
 type Send = Extract<AnyEffect, { type: 'send' }>;
 type Query = Extract<AnyEffect, { type: 'query' }>;
 type Commit = Extract<AnyEffect, { type: 'commit' }>;
-/** An event in its turn, with the frame that its message came in, or the snapshot that came with it. */
+/** A queued event, with the frame that carried its message or the snapshot that accompanied it. */
 type Queued = {
   readonly body: EventBody;
   readonly frame?: Uint8Array | null;
   readonly snapshot?: Uint8Array | null;
 };
 
-/** All of an instance that runs and is quiet: no write of it is under way, and nothing waits to be told to its Process. */
+/** The checkpoint of a running, idle instance: one with no write in progress and no queued events. */
 export type InstanceImage = {
-  /** The Process's own, as it is. */
+  /** The state of the `Process`, not copied. */
   readonly state: unknown;
   readonly timers: TimersImage;
   readonly lastDurable: WriteId;
@@ -63,25 +63,28 @@ export type InstanceImage = {
   readonly silence: SilenceImage;
   readonly queries: readonly Query[];
   readonly snapshot: HeldSnapshot | null;
-  /** What users have asked since the lab stands still. */
+  /** User requests that were submitted while the cluster was paused. */
   readonly asked: readonly (readonly [asked: RequestBody, at: Place])[];
   readonly role: string;
   readonly told: string;
 };
 
-/** One Process with its timers, its area of the disk and its store: carries effects out, and turns what comes of them into events. */
+/**
+ * Runs one `Process` with its timers, disk area and store. Performs the effects of the process and feeds
+ * their results back as events.
+ */
 export class Instance {
   readonly #context: InstanceContext;
   readonly #process: AnyProcess;
   readonly #area: string;
   readonly #events: Queued[] = [];
-  /** What came from this very node before the disk was open: requests, and what other instances said. */
+  /** Local events that arrived before the disk was open: user requests and outputs of other instances. */
   readonly #early: EventBody[] = [];
-  /** What users have asked while the lab stands still. */
+  /** User requests that were submitted while the cluster was paused. */
   readonly #asked = new Map<RequestBody, Cancel>();
   readonly #timers: Timers;
   readonly #held = new HeldSends<Send>();
-  /** The snapshot that came with the step under way: a Process installs it now, or never. */
+  /** The snapshot that arrived with the current step. The `Process` can install it only during this step. */
   #received: Uint8Array | null = null;
   #state: unknown;
   readonly #stores: Stores;
@@ -92,7 +95,7 @@ export class Instance {
   readonly #inputs: InputRecorder | null;
   #draining = false;
   #role = '';
-  /** The state as last told, as text. */
+  /** The last `state` event emitted, as JSON. */
   #told = '';
 
   constructor(process: AnyProcess, context: InstanceContext) {
@@ -122,7 +125,7 @@ export class Instance {
     return this.#stores.committed.digest();
   }
 
-  /** What was said to all, counted, as far as this node has applied the log. */
+  /** Counts the broadcast values in the part of the log that this node has applied. */
   tally(): Tally {
     return this.#stores.committed.tally(this.#context.isRemoved);
   }
@@ -141,24 +144,24 @@ export class Instance {
     return seen.lease === undefined ? seen : { ...seen, lease: this.#inLabTime(seen.lease) };
   }
 
-  /** Where its own clock is wrong, a node believes in another time than everybody sees. */
+  /** Converts a lease's deadlines from the node's possibly skewed clock to cluster time. */
   #inLabTime({ heldUntilMs, grantedUntilMs }: Lease): Lease {
     const when = (ms: number | null): number | null =>
       ms === null ? null : this.#context.ownClock.whenMs(ms);
     return { heldUntilMs: when(heldUntilMs), grantedUntilMs: when(grantedUntilMs) };
   }
 
-  /** What this node's own store answers to a query, as far as it has applied the log: no linearizable read. */
+  /** Queries this node's store as of its applied index. The read is not linearizable. */
   lookUp(operation: Uint8Array): Uint8Array {
     return this.#stores.committed.query(operation);
   }
 
-  /** Fires a running timer now, before it is due. Answers false when there is none of that name. */
+  /** Fires a running timer early. Returns false if no timer has that name. */
   fireTimer(timer: string): boolean {
     return this.#timers.fireNow(timer);
   }
 
-  /** What the trace tells of the state; null where the same has been told already. */
+  /** Returns a `state` trace event, or null if the state has not changed since the last call. */
   news(): Extract<TraceBody, { type: 'state' }> | null {
     const body = { type: 'state', observation: this.observe(), timers: this.timers() } as const;
     const told = JSON.stringify(body);
@@ -167,17 +170,18 @@ export class Instance {
     return body;
   }
 
-  /** What happened to the Process, as far back as it is recorded; null where nothing is. */
+  /** Returns the recorded inputs of the `Process`, or null if recording is off. */
   inputs(): InputRecording | null {
     return this.#inputs?.recording(this.#state) ?? null;
   }
 
-  /** Opens the disk's area, recovers the store and hands the Process its `start`. */
+  /** Opens the disk area, recovers the store and dispatches `start` to the `Process`. */
   start(opened: () => void): void {
     this.#context.disk.open(this.#area, (error, image) => {
       if (this.#phase === 'closed') return;
       if (error !== null) return this.#context.fail('its disk could not be opened', error);
-      // Before this Process runs: nothing reaches it before its `start`, and it believes nothing about time yet.
+      // Check for sleep before this `Process` starts: `start` must be its first event, and it has no timing
+      // assumptions yet.
       this.#context.noticeSleep();
       this.#guard(() => {
         if (this.#isClosed()) return;
@@ -200,9 +204,9 @@ export class Instance {
     });
   }
 
-  /** Asked while the lab stands still and none of its ports has anything to answer. */
+  /** Takes a checkpoint. The cluster must be paused, with no port operation pending. */
   image(): InstanceImage {
-    assert(this.running && !this.#draining, 'an image is taken between the steps of an instance that runs');
+    assert(this.running && !this.#draining, 'a checkpoint is taken between the steps of a running instance');
     return {
       state: this.#state,
       timers: this.#timers.image(),
@@ -220,9 +224,9 @@ export class Instance {
     };
   }
 
-  /** Goes on from an image, in the place of `start`: its Process notices nothing. */
+  /** Resumes from a checkpoint instead of calling `start`. The `Process` cannot observe the difference. */
   restore(image: InstanceImage): void {
-    // What it writes meanwhile waits there until the disk is open.
+    // The disk queues any writes until the area is open.
     this.#context.disk.open(this.#area, (error) => {
       if (error !== null && !this.#isClosed()) this.#context.fail('its disk could not be opened', error);
     });
@@ -242,7 +246,10 @@ export class Instance {
     this.#phase = 'running';
   }
 
-  /** The store is where a snapshot ends: without this nobody knows its digest before the next entry. */
+  /**
+   * Traces the store's digest after restoring a snapshot. Otherwise readers would not know it until the next
+   * entry is applied.
+   */
   #tellRestored(index: number): void {
     this.#silence.watch();
     this.#context.trace({
@@ -254,12 +261,13 @@ export class Instance {
   }
 
   /**
-   * Hands the Process a local user's request: now, once it has started, or once the lab goes on. The caller bounds how
-   * many wait.
+   * Dispatches a local user's request, deferring it while the instance is starting or the cluster is paused.
+   * The caller limits the number of pending requests.
    */
   request(event: RequestBody): void {
     if (this.#phase === 'opening') this.#early.push(event);
-    // A leader that stands still would answer with what it knew when others had not stopped yet, or no longer.
+    // Other nodes may not have paused yet or may have resumed, so a paused leader could answer from stale
+    // state.
     else if (this.#context.clock.paused)
       this.#asked.set(
         event,
@@ -273,14 +281,14 @@ export class Instance {
     this.dispatch(asked);
   }
 
-  /** Hands the Process what another instance of this node says to it: now, or once it has started. */
+  /** Dispatches an event from another instance on this node, deferring it until this instance has started. */
   hear(event: EventBody): void {
     if (this.#phase !== 'opening') return this.dispatch(event);
-    assert(this.#early.length < earlyEventsMax, 'no instance gets this far ahead of the disk of another');
+    assert(this.#early.length < earlyEventsMax, 'the number of events queued before the disk is open stays bounded');
     this.#early.push(event);
   }
 
-  /** Nothing happens to this instance any more; writes under way may still reach the disk. */
+  /** Stops the instance. Writes in progress may still reach the disk. */
   close(): void {
     this.#phase = 'closed';
     this.#timers.cancelAll();
@@ -291,7 +299,7 @@ export class Instance {
     this.#received = null;
   }
 
-  /** Hands the Process an event; events that its effects bring about follow in order. */
+  /** Passes an event to the `Process`, followed in order by any events that its effects cause. */
   dispatch(body: EventBody, frame: Uint8Array | null = null): void {
     this.#take({ body, frame });
   }
@@ -308,7 +316,7 @@ export class Instance {
     this.#drain();
   }
 
-  /** An event that comes of the step, or of the write, that is being carried out: it follows at once. */
+  /** Queues an event caused by the current step or write. The running drain loop processes it. */
   #follow(body: EventBody): void {
     this.#events.push({ body });
   }
@@ -321,7 +329,7 @@ export class Instance {
     this.#draining = false;
   }
 
-  /** Takes a snapshot that came in whole, with the message that announced it. */
+  /** Delivers a completely received snapshot together with the message that announced it. */
   deliverSnapshot(from: NodeId, message: unknown, data: Uint8Array): void {
     this.#take({ body: { type: 'deliver', from, message, snapshot: this.#proof(data) }, snapshot: data });
   }
@@ -330,7 +338,7 @@ export class Instance {
     return this.#context.provesSnapshots ? { digest: snapshotDigest(data) } : {};
   }
 
-  /** Asked where something in between may have closed it. */
+  /** A method, so that TypeScript does not narrow `#phase` across calls that may close the instance. */
   #isClosed(): boolean {
     return this.#phase === 'closed';
   }
@@ -340,7 +348,7 @@ export class Instance {
       work();
     } catch (cause) {
       this.#context.fail(
-        'a rule of its own code broke',
+        'an internal assertion failed',
         cause instanceof Error ? cause : new Error(String(cause)),
       );
     }
@@ -366,7 +374,10 @@ export class Instance {
     return this.#process.standing?.(this.#state) ?? this.observe();
   }
 
-  /** Changes of role are told at once and never dropped; all else of the observation goes with the next `state`. */
+  /**
+   * Traces role changes immediately, as events that are never dropped. The rest of the observation goes into
+   * the next `state` event.
+   */
   #traceRole(): void {
     const { role, reign, leader } = this.#standing();
     const key = `${role} ${reign} ${leader}`;
@@ -432,12 +443,12 @@ export class Instance {
   }
 
   #persist(write: WriteId, ops: readonly StoredOp[]): void {
-    assert(write > this.#held.lastDurable, 'write ids rise');
+    assert(write > this.#held.lastDurable, 'write ids increase');
     this.#context.disk.write(this.#area, ops, (error) => {
       if (this.#phase === 'closed') return;
       if (error !== null) return this.#context.fail('its disk could not write', error);
       this.#context.trace({ type: 'persisted', write, ops: ops.length });
-      // First what waited: what the Process sends now, it sends after that.
+      // Release the held messages first, so that they precede whatever the `Process` sends next.
       this.#guard(() => {
         for (const effect of this.#held.release(write)) this.#emit(effect);
       });
@@ -484,14 +495,14 @@ export class Instance {
     this.#answerQueries();
   }
 
-  /** What people said in the log's order is a broadcast, told like those of the protocols that do nothing else. */
+  /** Traces broadcast commands in the log as `delivery` events, as the dedicated broadcast protocols do. */
   #traceSaid(entries: Commit['entries'], outcomes: readonly Outcome[]): void {
     entries.forEach(({ index, command }, i) => {
       const said = command === null ? null : saidBy(index, command, outcomes[i]?.result ?? new Uint8Array());
       if (said === null) return;
       const { from: origin, payload } = said;
       const delivery = { type: 'delivery', origin, incarnation: 1, sequence: index, payload } as const;
-      // An entry is applied again in each life: whoever reads of it tells by its name whether it is news.
+      // Every incarnation applies the entry again. Readers deduplicate deliveries by their id.
       this.#context.trace(deliveryTold(delivery, true));
     });
   }
@@ -525,12 +536,12 @@ export class Instance {
   #installSnapshot(effect: Extract<AnyEffect, { type: 'installSnapshot' }>): void {
     const { index, meta, ops } = effect;
     const data = this.#received;
-    assert(data !== null, 'a snapshot is installed once, in the step that hears of it');
+    assert(data !== null, 'a snapshot is installed once, in the step that receives it');
     this.#received = null;
     const restored = this.#stores.create();
     try {
       restored.restore(data);
-      assert(restored.appliedIndex === index, 'a snapshot covers what its message says');
+      assert(restored.appliedIndex === index, 'a snapshot ends at the index that its message announces');
     } catch (cause) {
       const reason = cause instanceof Error ? cause.message : String(cause);
       this.#context.trace({ type: 'snapshot', phase: 'rejected', index, peer: null, bytes: data.length });

@@ -4,7 +4,7 @@ import { Lab, type LabNode, labRun, toyStack } from '../sim/testing/index.js';
 
 const names = instancesAt(toyStack, true);
 
-/** A node that runs the whole stack, in a lab of so many. */
+/** Creates a harness of the given size whose first node runs the protocol stack. */
 function stackedNode(nodes: number, instances: readonly string[] = names): { lab: Lab; node: LabNode } {
   const lab = new Lab({ nodes });
   const node = lab.node(1);
@@ -21,30 +21,30 @@ const suspected = (node: LabNode, instance = 'server'): string[] =>
       : [],
   );
 
-describe('a protocol says of its instances', () => {
-  it('which run where nobody votes, and which where one does', () => {
+describe('instance definitions of a protocol', () => {
+  it('selects different instances for voters and non-voters', () => {
     expect(instancesAt(toyStack, false)).toEqual(['broadcast', 'client']);
     expect(instancesAt(toyStack, true)).toEqual(['detector', 'broadcast', 'server', 'client']);
   });
 
-  it('on which others each stands: one that is not there is refused', () => {
+  it('throws if an instance, or one that it uses, is not defined', () => {
     const { server } = toyStack.instances;
     const protocol = { ...toyStack, instances: { server } };
     const lab = new Lab({ nodes: 1 });
     lab.node(1).boot();
-    expect(() => lab.startRun(lab.node(1), { protocol })).toThrow('there is the detector');
+    expect(() => lab.startRun(lab.node(1), { protocol })).toThrow('has the instance detector');
     expect(() => lab.startRun(lab.node(1), { instances: ['oracle'] })).toThrow('has an instance oracle');
   });
 
-  it('which messages it takes: another is reported with its sender', () => {
+  it('reports a message that the target instance does not accept as a violation by its sender', () => {
     const { node } = stackedNode(1);
     node.hear('n2', { type: 'echo', left: 1 }, 'detector');
     expect(node.violations).toEqual(['n2: no message for a detector']);
   });
 });
 
-describe("a detector's suspicion", () => {
-  it('is a suspect of the instance above, and its end a trust', () => {
+describe('failure detector output', () => {
+  it('reaches the instance above as suspect and trust events', () => {
     const { node } = stackedNode(2);
     node.steps = [];
     node.host.peerDown('n2');
@@ -52,14 +52,14 @@ describe("a detector's suspicion", () => {
     expect(suspected(node)).toEqual(['suspect n2', 'trust n2']);
   });
 
-  it('reaches no instance that does not stand on it, and nobody outside', () => {
+  it("reaches neither unrelated instances nor the runtime's owner", () => {
     const { node } = stackedNode(3);
     expect(suspected(node)).not.toEqual([]);
     expect(suspected(node, 'client')).toEqual([]);
     expect(node.indications).toEqual([]);
   });
 
-  it('waits for the instance above while its disk is still being opened', () => {
+  it('is queued while the instance above is still opening its disk', () => {
     const { node } = stackedNode(3);
     const started = node.steps.findIndex(
       ({ instance, event }) => instance === 'server' && event.type === 'start',
@@ -70,15 +70,15 @@ describe("a detector's suspicion", () => {
     expect(suspected(node)).toEqual(['suspect n2', 'suspect n3', 'trust n2', 'trust n3']);
   });
 
-  it('that is none ends the node: its own code is broken', () => {
+  it('fails the node if it is not a valid suspicion', () => {
     const { node } = stackedNode(2);
     node.hear('n2', { type: 'say', text: 'guess' }, 'detector');
-    expect(node.failures).toEqual([expect.stringContaining('a failure detector indicates whom')]);
+    expect(node.failures).toEqual([expect.stringContaining('a failure detector outputs only')]);
   });
 });
 
-describe('a broadcast that was delivered', () => {
-  it('is indicated to all that stand on it, with the name of the instance, in order', () => {
+describe('a delivered broadcast', () => {
+  it("is indicated in order to every instance that uses the broadcast, with the source instance's name", () => {
     const { node } = stackedNode(1);
     for (const text of ['a', 'b']) node.hear('n2', { type: 'say', text }, 'broadcast');
     for (const instance of ['server', 'client']) {
@@ -90,14 +90,14 @@ describe('a broadcast that was delivered', () => {
     expect(node.indications).toEqual([]);
   });
 
-  it('leaves the host where nothing stands on it', () => {
+  it("goes to the runtime's owner if no instance uses the broadcast", () => {
     const { node } = stackedNode(1, ['broadcast']);
     node.hear('n2', { type: 'say', text: 'a' }, 'broadcast');
     expect(node.indications).toEqual(['a']);
   });
 });
 
-it('what an instance sends to another of its node before that has started is there once it has', () => {
+it('delivers a message to a local instance that has not started yet once it starts', () => {
   const hello = {
     type: 'send',
     to: 'n1',

@@ -1,57 +1,96 @@
 import { storeSnapshotBytesMax } from '../store/index.js';
 
-/** Messages that wait in a node's inbox for their due time; the rest are lost as in a full socket buffer. */
+/**
+ * Maximum number of messages waiting in a node's inbox for their delivery time. Further messages are dropped,
+ * as by a full socket buffer.
+ */
 export const inboxMessagesMax = 20_000;
-/** What their frames take, all together: a pause must not cost a phone's tab its memory. */
+/**
+ * Maximum total size of the frames in a node's inbox, so that a long pause cannot exhaust a phone's memory.
+ */
 export const inboxBytesMax = 32 * 1024 * 1024;
-/** Messages that wait to be signed, or behind one that does; the rest are lost as in a full socket buffer. */
+/**
+ * Maximum number of outgoing messages waiting for a signature, or queued behind one that is. Further messages
+ * are dropped.
+ */
 export const outboxMessagesMax = 20_000;
-/** Signed statements in one message, where its protocol does not say how many it needs. */
+/** Maximum number of signed statements in one message, unless the protocol sets its own limit. */
 export const signaturesPerMessageMax = 256;
-/** Messages held back until a write is durable; the rest are lost as in a full socket buffer. */
+/** Maximum number of messages held until a write is durable. Further messages are dropped. */
 export const heldSendsMax = 20_000;
-/** What an instance's neighbours in the same node may say before its disk is open. */
+/**
+ * Maximum number of events that other local instances may queue for an instance whose disk is not open yet.
+ */
 export const earlyEventsMax = 20_000;
-/** Links that one instance may ask for; a browser tab holds no more. */
+/** Maximum number of links that one instance may request. A browser tab supports no more. */
 export const linksWantedMax = 256;
-/** Requests of local users that wait for an answer; beyond, `busy`. */
+/** Maximum number of pending local requests. Further requests fail with `busy`. */
 export const requestsMax = 4_096;
-/** Queries that wait for the store to catch up; beyond, the node's protocol is broken. */
+/** Maximum number of queries waiting for the store to catch up. Exceeding it indicates a protocol bug. */
 export const queriesMax = 20_000;
-/** Bytes in one chunk of a snapshot: fills three data-channel messages, and lets other bulk data through between. */
+/** Size of a snapshot chunk. It fills three data-channel messages and lets other bulk data interleave. */
 export const snapshotChunkBytes = 48 * 1024;
-/** The largest snapshot that a node accepts: the store makes no larger one. */
+/** Size of the largest snapshot that a node accepts, which is the largest that the store produces. */
 export const snapshotBytesMax = storeSnapshotBytesMax;
-/** Snapshots that an instance receives at once, those that wait to be delivered included; more where more nodes may lie. */
+/**
+ * Minimum number of snapshots that an instance can receive concurrently, including those awaiting delivery.
+ * The limit is higher if more nodes may be Byzantine.
+ */
 export const snapshotRoomsMin = 4;
-/** Chunks and acknowledgements that wait for their due time; each transfer has few under way. */
+/**
+ * Maximum number of snapshot chunks and acknowledgements waiting for their delivery time. Each transfer has
+ * only a few in flight.
+ */
 export const bulkFramesMax = 1_024;
 export const bulkBytesMax = 8 * 1024 * 1024;
-/** Questions and answers about signed statements that wait for their due time; beyond, they are lost, and asked again. */
+/**
+ * Maximum number of statement requests and replies waiting for their delivery time. Further frames are
+ * dropped and the request is retried.
+ */
 export const evidenceFramesMax = 64;
 export const evidenceFrameBytesMax = 16 * 1024;
-/** Values, entries and snapshot in one batch of disk operations; room for the largest snapshot and what goes with it. */
+/**
+ * Maximum size of one batch of disk operations. Fits the largest snapshot and the values and entries written
+ * with it.
+ */
 export const diskBatchBytesMax = snapshotBytesMax + 16 * 1024 * 1024;
-/** A disk stops adding batches to a group beyond this, so that no record in its files grows without bound. */
+/** Size at which a disk stops adding batches to a group commit, which bounds the records in its files. */
 export const diskGroupBytesMax = 16 * 1024 * 1024;
-/** A transfer without an acknowledgement for this long sends its last chunk again; ms of lab time. */
+/** Time without an acknowledgement after which a snapshot transfer resends its last chunk, in cluster ms. */
 export const snapshotRetryMs = 1_000;
-/** After so many retries without progress a transfer is given up. */
+/** Number of retries without progress after which a snapshot transfer is abandoned. */
 export const snapshotRetriesMax = 8;
-/** A begun transfer without a new chunk for this long is forgotten: its sender has given it up. Lab ms. */
+/**
+ * Time without a new chunk after which the receiver discards a partial snapshot as abandoned, in cluster ms.
+ */
 export const snapshotAbandonedMs = snapshotRetryMs * (snapshotRetriesMax + 2);
-/** What came of a snapshot before its sender's link ended is kept for so long, to go on from there. Lab ms. */
+/**
+ * How long a partial snapshot is kept after the link to its sender goes down, so that the transfer can
+ * resume, in cluster ms.
+ */
 export const snapshotKeptMs = 120_000;
-/** A node that did not run for longer than this has slept: what it believed about time is void. Lab ms. */
+/**
+ * A node that has not run for this long is considered to have slept, which invalidates its timing
+ * assumptions. In cluster ms.
+ */
 export const sleptMs = 1_000;
-/** By so much the date is ahead of the clock where that stood still: no machine sleeps for less, and browsers round both. Real ms. */
+/**
+ * If the date advances this much more than the monotonic clock, the machine has slept. Smaller differences
+ * come from browsers rounding both. In real ms.
+ */
 export const stoodStillMs = 250;
-/** How often the host looks at the clock to notice that it slept; well under `sleptMs` at any pace. Real ms. */
+/**
+ * Interval at which the runtime checks whether the machine slept, in real ms. Well below `sleepThresholdMs`
+ * at any speed.
+ */
 export const watchdogMs = 250;
 /**
- * How long a message is under way in slow motion, in lab ms: at 1/40 that is about a second, long enough to watch, and
- * still well below an election timeout.
+ * Transit time of a message in slow motion, in cluster ms. At 1/40 speed this is about one real second: long
+ * enough to watch, and well below an election timeout.
  */
 export const slowMotionTransitMs = 25;
-/** The same for each chunk of a snapshot and its acknowledgement: of some hundred chunks nobody watches every one. */
+/**
+ * Transit time of a snapshot chunk or acknowledgement in slow motion, in cluster ms. Short, because a
+ * snapshot can have hundreds of chunks.
+ */
 export const slowMotionBulkTransitMs = 1;

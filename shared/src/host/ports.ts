@@ -1,6 +1,6 @@
 import type { DiskOp, Index, NodeId } from '../core/index.js';
 
-/** A value already encoded: disks move bytes and know no protocol. */
+/** A disk operation with its value already encoded. Disks store bytes and know nothing about protocols. */
 export type StoredOp =
   | { readonly kind: 'set'; readonly key: string; readonly value: Uint8Array }
   | { readonly kind: 'append'; readonly index: Index; readonly value: Uint8Array }
@@ -12,7 +12,7 @@ export type StoredOp =
       readonly data: Uint8Array;
     };
 
-/** What an area held when it was opened. `log` is contiguous and rising. */
+/** The contents of a disk area at the time it was opened. `log` has contiguous, ascending indices. */
 export type StoredImage = {
   readonly values: ReadonlyMap<string, Uint8Array>;
   readonly log: readonly { readonly index: Index; readonly value: Uint8Array }[];
@@ -20,59 +20,74 @@ export type StoredImage = {
 };
 
 /**
- * One node's disk. An area is one instance of one run (`RUN/server`); areas don't see each other. Every call answers
- * later, by completion, never before it returns; completions come in the order of their calls.
+ * One node's disk, divided into independent areas, one per instance and run (`RUN/server`). Every call
+ * completes asynchronously, and calls complete in order. An area must be opened before it is written.
  *
- * `write` is one atomic batch, durable when it completes: after a crash either all of it is there or none, and never a
- * later batch without an earlier one. Ops within a batch take effect in order. Writes that arrive while one is under way
- * are committed as one group, whatever their areas. An area is opened before it is written. `append` must continue the
- * log (its index is the last + 1, or anything when the log is empty); a disk refuses what does not. `truncateFrom` drops
- * the entries from `index` on, `compactTo` those up to and with it; `snapshot` replaces the last one and leaves the log
- * alone. After a failed or refused write the disk is `broken`: every later call fails too. Errors are `DiskError`s.
+ * `write` is one atomic batch that is durable on completion. After a crash, a batch is either fully present
+ * or absent, and never present without the earlier batches. Operations in a batch take effect in order.
+ * Writes that arrive during another write are committed as one group, across areas.
  *
- * The disk may keep the bytes it is given, and hand the same out again: nobody changes them afterwards.
+ * - `append` must continue the log: its index is the last index + 1, or any index if the log is empty.
+ * - `truncateFrom` removes the entries from `index` on.
+ * - `compactTo` removes the entries up to and including `index`.
+ * - `snapshot` replaces the previous snapshot and leaves the log unchanged.
+ *
+ * Errors are `DiskError`s. After a failed or rejected write, every later call fails with `broken`. The disk
+ * may retain and return the buffers it is given, so callers must not modify them.
  */
 export interface Disk {
   open(area: string, done: (error: Error | null, image: StoredImage) => void): void;
   write(area: string, ops: readonly StoredOp[], done: (error: Error | null) => void): void;
-  /** Drops an area and all it held. */
+  /** Deletes an area and its contents. */
   remove(area: string, done: (error: Error | null) => void): void;
-  /** The areas that hold anything, sorted. */
+  /** Lists the non-empty areas in sorted order. */
   list(done: (error: Error | null, areas: readonly string[]) => void): void;
-  /** Completes what is under way, then lets go of files and handles. */
+  /** Completes pending operations, then releases files and handles. */
   close(done: () => void): void;
 }
 
-/** Which frames go before others, and what may be dropped first when buffers are full. */
+/**
+ * The priority of a frame. `protocol` frames are sent first, and `bulk` frames are dropped first when buffers
+ * are full.
+ */
 export type Priority = 'protocol' | 'bulk';
 
-/** Frames to other nodes: unreliable, and mostly in order for each peer while it is up: where a better way is found, one may overtake. Never calls back synchronously. */
+/**
+ * Sends frames to other nodes. Delivery is unreliable. Frames to a connected peer stay in order, except when
+ * the link switches to a better path. Never calls back synchronously.
+ */
 export interface Network {
-  /** False when the frame was not taken (no link, or the queue is full): it counts as lost. */
+  /** Returns false if the frame was dropped because there is no link or the queue is full. */
   send(to: NodeId, frame: Uint8Array, priority: Priority): boolean;
   /**
-   * Asks for a link in the name of an owner, and keeps asking until that owner takes it back. `done` says once whether the
-   * link is up or a try has failed, and not after `disconnect`, nor when the owner has asked again. That a link comes up
-   * later, or ends, the host hears by `peerUp` and `peerDown`.
+   * Requests a link on behalf of `owner` and keeps retrying until that owner calls `disconnect`. Calls `done`
+   * once, when the link is up or an attempt has failed, unless the owner has disconnected or made a new
+   * request in the meantime. Later link changes reach the runtime through `peerUp` and `peerDown`.
    */
   connect(peer: NodeId, owner: string, done: (up: boolean) => void): void;
   disconnect(peer: NodeId, owner: string): void;
 }
 
-/** The machine's clock (real, or the simulator's). The host makes the node's lab clock out of it. */
+/** The machine's real or simulated clock, from which the runtime derives cluster time. */
 export interface Clock {
-  /** Ms since some fixed moment; rises steadily. On some systems it stands still while the machine sleeps. */
+  /** Returns monotonic time in ms. On some systems it does not advance while the machine sleeps. */
   nowMs(): number;
-  /** The machine's date in ms, which goes on while it sleeps; people and servers may set it. It tells that the machine slept, nothing else. */
+  /**
+   * Returns the machine's date in ms, which advances during sleep but may be adjusted. Used only to detect
+   * sleep.
+   */
   dateMs(): number;
-  /** Calls back once, not before `afterMs` have passed. Answers with a function that calls it off. */
+  /** Calls `callback` once, after at least `afterMs`. Returns a cancel function. */
   schedule(afterMs: number, callback: () => void): () => void;
 }
 
-/** Signing and checking; answers later, in order for each call's peer. The simulator's is an oracle that costs nothing. */
+/**
+ * Signs and verifies asynchronously. Calls for the same peer complete in order. The simulator uses a
+ * zero-cost oracle.
+ */
 export interface Crypto {
   sign(bytes: Uint8Array, done: (signature: Uint8Array) => void): void;
   verify(signer: NodeId, bytes: Uint8Array, signature: Uint8Array, done: (valid: boolean) => void): void;
-  /** The key by which a node's signatures are checked, where there are keys; undefined where it is not known. */
+  /** Returns a node's public key, or undefined if it is unknown. Absent in implementations without keys. */
   publicKey?(node: NodeId): Uint8Array | undefined;
 }

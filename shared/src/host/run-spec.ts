@@ -8,7 +8,10 @@ import {
 } from '../core/index.js';
 import { decodeFrame } from '../wire/index.js';
 
-/** Who takes part in a run now. It comes from outside the protocol: in a live room, from the signed room document. */
+/**
+ * The current participants of a run. Membership comes from outside the protocol: in a live room, from the
+ * signed room document.
+ */
 export type Membership = {
   /** The initial voters, and every node that has been given a server since in order to become a voter. */
   readonly servers: readonly NodeId[];
@@ -20,12 +23,12 @@ export type Membership = {
   readonly removed: readonly NodeId[];
 };
 
-/** Which protocol runs, who votes when it begins, and which of its instances this node has. */
+/** Describes a run on one node: the protocol, its initial voters, and the instances that this node runs. */
 export type RunSpec = {
   readonly run: RunId;
   readonly protocol: AnyProtocol;
   readonly voters: readonly NodeId[];
-  /** As `protocol.parseOptions` answered. */
+  /** The result of `protocol.parseOptions`. */
   readonly options: unknown;
   readonly instances: readonly InstanceName[];
 };
@@ -38,13 +41,13 @@ export function definitionOf(
   const definition = instances[name];
   assert(definition !== undefined, `this protocol has an instance ${name}`);
   for (const below of Object.keys(definition.uses ?? {}))
-    assert(instances[below] !== undefined, `there is the ${below} that its ${name} stands on`);
+    assert(instances[below] !== undefined, `this protocol has the instance ${below}, which ${name} uses`);
   return definition;
 }
 
 /** Parses the message in a frame that was delivered to this instance earlier. */
 export function messageIn(protocol: AnyProtocol, name: InstanceName, bytes: Uint8Array): unknown {
   const frame = decodeFrame(bytes);
-  assert(frame.kind === 'message', 'what was delivered came in a frame for messages');
+  assert(frame.kind === 'message', 'a delivered frame is a message frame');
   return protocol.parseMessage(frame.body, name);
 }

@@ -44,9 +44,9 @@ import { type Parcel, SnapshotExchange } from './snapshots/snapshot-exchange.js'
 import { UnderWay } from './under-way.js';
 import { type RequestAnswer, UserRequests } from './user-requests.js';
 
-/** One run at one node: its instances, and all that passes between them and the network. */
+/** One run on one node. Owns the run's instances and handles all traffic between them and the network. */
 export class Run {
-  /** The node's own in this run: what its Processes and their timers go by. */
+  /** The node's local clock in this run, used by its processes and their timers. Clock faults apply to it. */
   readonly clock: LabClock;
   readonly spec: RunSpec;
   readonly #context: HostContext;
@@ -66,7 +66,7 @@ export class Run {
   readonly #clockFaults: ClockFaults;
   readonly #wishes = new Map<InstanceName, LinkWishes>();
   readonly #underWay = new UnderWay();
-  /** Snapshots that a liar does not send when it is told to. */
+  /** Snapshots that this node is delaying or withholding because it is Byzantine. */
   readonly #keptBack = new Set<Parcel>();
   readonly #peersUp = new Set<NodeId>();
   #milestone: { readonly watch: MilestoneWatch; readonly reached: () => void } | null = null;
@@ -129,12 +129,15 @@ export class Run {
     for (const name of spec.instances) this.#add(name);
   }
 
-  /** Opens every instance's disk area; `ready` is called once all have started. */
+  /** Opens every instance's disk area and calls `ready` once all instances have started. */
   start(ready: () => void): void {
     this.#open([...this.#instances.values()], ready);
   }
 
-  /** Starts those of these instances that this node does not have yet: a tab may be asked to vote while a run goes on. */
+  /**
+   * Starts any of the named instances that this node does not run yet, for example when a tab becomes a voter
+   * during a run.
+   */
   extend(names: readonly InstanceName[]): void {
     const missing = names.filter((name) => !this.#instances.has(name));
     this.#open(
@@ -157,7 +160,7 @@ export class Run {
     }
   }
 
-  /** Stops everything; requests still open are answered with `stopped`. */
+  /** Stops the run. Pending requests fail with `stopped`. */
   close(): void {
     this.#closed = true;
     this.#departures.close();
@@ -169,7 +172,10 @@ export class Run {
     this.#requests.close();
   }
 
-  /** Null while something is under way that can't be written down: ask again a moment later. The lab has to stand still. */
+  /**
+   * Takes a checkpoint of the run, which must be paused. Returns null while I/O is pending, in which case the
+   * caller should retry shortly.
+   */
   image(): RunImage | null {
     const wishes = [...this.#wishes.values()];
     if (!this.#underWay.isNone || !wishes.every(({ areAnswered }) => areAnswered)) return null;
@@ -198,7 +204,7 @@ export class Run {
     };
   }
 
-  /** Goes on from an image, in the place of `start`. */
+  /** Resumes from a checkpoint instead of calling `start`. */
   restore(image: RunImage): void {
     Object.assign(this.#random, image.random);
     this.clock.restore(image.clock, this.#context.clock);
@@ -228,12 +234,15 @@ export class Run {
     return this.#instances;
   }
 
-  /** The last words decided, the newest last, as far as this life of the node knows. */
+  /** The latest commands that this incarnation has seen committed, newest last. */
   get decided(): readonly string[] {
     return this.#decided.words();
   }
 
-  /** The words that were said to all and most have said last, each with how many; nothing where no node here keeps a store. */
+  /**
+   * The most common values among each sender's latest broadcast, with their counts. Empty if this node has no
+   * store.
+   */
   get tally(): Tally {
     const said = this.#instances.get(serverInstance)?.tally() ?? [];
     return said.slice(0, talliedMax).map(([word, count]) => [shortened(word, decidedLengthMax), count]);
@@ -243,7 +252,9 @@ export class Run {
     return this.#links.counts();
   }
 
-  /** Makes a local user's request of the client Process, or of the server where the protocol has no client. */
+  /**
+   * Submits a local user's request to the client `Process`, or to the server if the protocol has no client.
+   */
   request(
     kind: 'propose' | 'read',
     operation: Uint8Array,
@@ -254,7 +265,7 @@ export class Run {
     );
   }
 
-  /** Makes an administrator's request of the client Process; its result holds no bytes. */
+  /** Submits an administrator's request to the client `Process`. A successful result is empty. */
   control(action: ControlAction, done: (answer: RequestAnswer) => void): RequestId | null {
     if (!this.spec.protocol.voters.canChange) {
       done({ ok: false, error: 'unsupported' });
@@ -265,7 +276,7 @@ export class Run {
     );
   }
 
-  /** Has `done` hear the answer to a request that was open when the image was taken from which this run goes on. */
+  /** Attaches `done` to a request that was pending in the checkpoint from which this run was restored. */
   hear(request: RequestId, done: (answer: RequestAnswer) => void): void {
     this.#requests.hear(request, done);
   }
@@ -279,7 +290,9 @@ export class Run {
     return this.#arrivals.next();
   }
 
-  /** Lets one thing happen, whatever the clock says; null when it did. */
+  /**
+   * Delivers or drops one message, or fires one timer, regardless of its due time. Returns null on success.
+   */
   step(step: LabStep): StepError | null {
     if (step.kind === 'fire') {
       return this.#instances.get(step.instance)?.fireTimer(step.timer) === true ? null : 'nothing-waits';
@@ -287,7 +300,7 @@ export class Run {
     return this.#arrivals.settle(step.message, step.kind === 'lose');
   }
 
-  /** Calls `reached` once, when the server of this node has come to the milestone; nobody is called for null. */
+  /** Calls `reached` once when this node's server reaches the milestone. Passing null cancels the watch. */
   watchFor(until: Until | null, reached: () => void): void {
     const server = this.#instances.get(serverInstance);
     this.#milestone = null;
@@ -296,7 +309,10 @@ export class Run {
     this.#milestone = { watch, reached };
   }
 
-  /** Puts into the trace what others said to this node and nobody signs, and new entries in words. */
+  /**
+   * Emits the unsigned claims received from other nodes, and the text of new entries and proposals, to the
+   * trace.
+   */
   tellNews(): void {
     this.#testimony.tell();
     const words = this.#words.news();
@@ -360,7 +376,10 @@ export class Run {
     for (const instance of this.#instances.values()) instance.dispatch({ type: 'clockJumped', byMs });
   }
 
-  /** Takes a frame of this run, and what it was decoded from. Throws what the protocol's `parseMessage` throws. */
+  /**
+   * Handles a decoded frame of this run. `bytes` is its encoded form. Propagates errors from the protocol's
+   * `parseMessage`.
+   */
   receive(from: NodeId, frame: Frame, bytes: Uint8Array): void {
     if (!this.#authorisation.permitsFrame(from, frame)) {
       if (frame.kind === 'message')
@@ -377,7 +396,7 @@ export class Run {
   #wishesOf(name: InstanceName): LinkWishes {
     const { network } = this.#context.ports;
     const wishes = new LinkWishes(network, `${this.spec.run}/${name}`, (peer, up) => {
-      // To the Process a link that is cut both ways is no link.
+      // The `Process` sees a link that is partitioned in both directions as down.
       if (up && !this.#links.separates(peer)) return;
       this.#instances.get(name)?.dispatch({ type: 'connectFailed', peer });
     });
@@ -455,7 +474,9 @@ export class Run {
     }
   }
 
-  /** An output is for the instances that stand on this one; where none does, it leaves the host. */
+  /**
+   * Passes an instance's output to the instances that use it, or to the runtime's owner if there are none.
+   */
   #indicate(name: InstanceName, output: unknown): void {
     const { run, protocol } = this.spec;
     if (this.#context.tracing) this.#traceDeliveries(name, output);
@@ -486,7 +507,9 @@ export class Run {
     this.#departures.send(name, to, target, message);
   }
 
-  /** A liar may keep it, too: then its Process hears what it would if the network had lost it. */
+  /**
+   * Sends a snapshot. A Byzantine node may withhold it, in which case its `Process` sees a failed transfer.
+   */
   #sendSnapshot(name: InstanceName, to: NodeId, message: unknown, snapshot: HeldSnapshot): void {
     const isHonest = this.#departures.club.length === 0 || name !== serverInstance;
     if (isHonest) return this.#snapshots.send(name, to, message, snapshot);
@@ -527,7 +550,7 @@ export class Run {
     }
   }
 
-  /** Too much waits to leave: a message that never had a number is lost. */
+  /** Traces the loss of a message that overflowed an outgoing queue before it was given an id. */
   #overflow(name: InstanceName, to: NodeId): void {
     const { self, life, recorder } = this.#context;
     this.#lost(name, messageId(self, { life, message: recorder.nextMessage() }), self, to, 'overflow');
@@ -541,7 +564,7 @@ export class Run {
     for (const { by, fault } of touches) this.#trace(name, { type: 'touched', message, by, fault });
   }
 
-  /** What slow motion adds to a message's way, in lab ms: nothing at real time. */
+  /** Returns the transit time that slow motion adds to a message, in cluster ms. Zero at normal speed. */
   #transitMs(fullMs: number): number {
     return fullMs * Math.max(0, 1 - this.#context.clock.pace);
   }

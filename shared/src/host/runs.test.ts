@@ -7,8 +7,8 @@ import { requestsMax } from './limits.js';
 const say = (text: string): unknown => ({ type: 'say', text });
 const get = (path: string): Uint8Array => encodeOperation({ op: 'get', path });
 
-describe('the start of a run', () => {
-  it('waits for the disk, and says when all instances have started', () => {
+describe('starting a run', () => {
+  it('waits for the disk and calls ready when all instances have started', () => {
     const lab = new Lab({ nodes: 1 });
     const node = lab.node(1);
     node.boot();
@@ -23,7 +23,7 @@ describe('the start of a run', () => {
     expect(node.seen('start', 'client')).toHaveLength(1);
   });
 
-  it('hands the Process what its disk held, and tells who is up', () => {
+  it('passes the disk contents to the process and then reports connected peers', () => {
     const lab = new Lab({ nodes: 2 }).start();
     const ops = [
       { kind: 'set', key: 'term', value: { reign: 3 } },
@@ -54,7 +54,7 @@ describe('the start of a run', () => {
     expect(lab.node(1).steps[0]?.event.type).toBe('start');
   });
 
-  it('restores the store from the snapshot on disk, and tells at once what it holds', () => {
+  it('restores the store from the snapshot on disk and traces its digest immediately', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const node = lab.node(1);
     node.do([
@@ -77,8 +77,8 @@ describe('the start of a run', () => {
   });
 });
 
-describe('several instances in one host', () => {
-  it('talk to each other without the network', () => {
+describe('several instances in one runtime', () => {
+  it('exchange messages without the network', () => {
     const lab = new Lab({ nodes: 1, passes: () => false }).start();
     const hello: ToyEffect = {
       type: 'send',
@@ -90,7 +90,7 @@ describe('several instances in one host', () => {
     expect(lab.node(1).seen('deliver', 'client')).toMatchObject([{ from: 'n1', message: { text: 'hello' } }]);
   });
 
-  it('keep apart what they write and what is sent to them', () => {
+  it('have separate disk areas', () => {
     const lab = new Lab({ nodes: 2 }).start();
     lab.node(1).do([{ type: 'persist', write: 1, ops: [{ kind: 'set', key: 'k', value: 'server' }] }]);
     lab
@@ -107,8 +107,8 @@ describe('several instances in one host', () => {
   });
 });
 
-describe('what belongs to no run here', () => {
-  it('is dropped: frames of another run, and of a run that was stopped', () => {
+describe('messages without a recipient', () => {
+  it('drops frames of unknown and stopped runs', () => {
     const lab = new Lab({ nodes: 2, transitMs: 20 }).start();
     lab.node(2).say(lab.node(1), 'of the old run');
     lab.node(1).host.stopRun(labRun);
@@ -127,7 +127,7 @@ describe('what belongs to no run here', () => {
     ).toEqual(['run3 stale-run', 'run1 stale-run']);
   });
 
-  it('is dropped when no instance of that name runs', () => {
+  it('drops a message for an instance that is not running', () => {
     const lab = new Lab({ nodes: 2 }).start();
     lab.node(1).hear('n2', say('x'), 'detector');
     lab.run(20);
@@ -135,7 +135,7 @@ describe('what belongs to no run here', () => {
     expect(lab.node(1).violations).toEqual([]);
   });
 
-  it('never leaves a stopped run, though its writes complete later', () => {
+  it("never sends a stopped run's held messages, even when its writes complete", () => {
     const lab = new Lab({ nodes: 2, flushMs: 50 }).start();
     lab.node(1).do([
       { type: 'persist', write: 1, ops: [] },
@@ -147,7 +147,7 @@ describe('what belongs to no run here', () => {
   });
 });
 
-describe('a bad frame', () => {
+describe('invalid frames', () => {
   const wrongVersion = messageFrame(say('x'));
   wrongVersion[0] = 99;
   const chunk = {
@@ -161,14 +161,14 @@ describe('a bad frame', () => {
   it.each([
     ['is malformed', Uint8Array.of(1, 255, 255)],
     ['is empty', new Uint8Array()],
-    ['is of another version', wrongVersion],
+    ['has another version', wrongVersion],
     ['is oversized', new Uint8Array(frameBytesMax + 1).fill(1)],
-    ['is no message of its protocol', messageFrame({ type: 'nonsense' })],
+    ['is not a message of the protocol', messageFrame({ type: 'nonsense' })],
     [
-      'announces a snapshot with nonsense',
+      'has an invalid snapshot announcement',
       encodeFrame({ ...chunk, data: Uint8Array.of(1), announcement: 'nonsense' }),
     ],
-  ])('that %s is reported with its sender, and disturbs nothing else', (_why, frame) => {
+  ])('reports a frame that %s as a violation by its sender and keeps running', (_why, frame) => {
     const lab = new Lab({ nodes: 2 }).start();
     lab.node(1).receive('n2', frame);
     lab.node(2).say(lab.node(1), 'good');
@@ -179,7 +179,7 @@ describe('a bad frame', () => {
   });
 });
 
-describe('a request', () => {
+describe('user requests', () => {
   const openSession = encodeOpenSession('client', 'a client');
   const put = (session: number): Uint8Array =>
     encodeEnvelope({
@@ -190,7 +190,7 @@ describe('a request', () => {
       operation: encodeOperation({ op: 'put', path: '/a', value: 5 }),
     });
 
-  it('goes through the store and is answered once, and a read sees it', () => {
+  it('applies a write to the store, answers it once and shows it to a later read', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const opened = lab.node(1).request('propose', openSession);
     const written = lab.node(1).request('propose', put(1));
@@ -202,7 +202,7 @@ describe('a request', () => {
     ]);
   });
 
-  it('is answered with the first of two answers', () => {
+  it('uses only the first of two answers', () => {
     const on = {
       propose: [
         { type: 'refuse', request: 1, error: 'timeout' },
@@ -213,7 +213,7 @@ describe('a request', () => {
     expect(lab.node(1).request('propose', openSession)).toEqual([{ ok: false, error: 'timeout' }]);
   });
 
-  it('made before the disk is open waits for it', () => {
+  it('defers a request until the disk is open', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const node = lab.node(1);
     lab.startRun(node, {});
@@ -225,13 +225,13 @@ describe('a request', () => {
 
   const waits = (lab: Lab): ReturnType<Lab['node']> => {
     const node = lab.start().node(1);
-    // Without a server nobody answers the client.
+    // Without a server the client never gets an answer.
     lab.startRun(node, { instances: ['client'] });
     lab.run(10);
     return node;
   };
 
-  it.each(['stopRun', 'close'] as const)('that is open at %s is answered with stopped', (how) => {
+  it.each(['stopRun', 'close'] as const)('fails a pending request with stopped on %s', (how) => {
     const node = waits(new Lab({ nodes: 1 }));
     const answers = node.request('propose', openSession);
     expect(answers).toEqual([]);
@@ -241,14 +241,14 @@ describe('a request', () => {
     expect(node.request('read', openSession)).toEqual([{ ok: false, error: 'stopped' }]);
   });
 
-  it('that is open when the node fails is answered with stopped', () => {
+  it('fails a pending request with stopped when the node fails', () => {
     const node = waits(new Lab({ nodes: 1 }));
     const answers = node.request('propose', openSession);
     node.hear('n2', { type: 'break', rule: 'x' }, 'client');
     expect(answers).toEqual([{ ok: false, error: 'stopped' }]);
   });
 
-  it('beyond the bound is answered with busy at once', () => {
+  it('rejects a request over the limit with busy immediately', () => {
     const node = waits(new Lab({ nodes: 1 }));
     const open = Array.from({ length: requestsMax }, () => node.request('read', openSession));
     expect(node.request('read', openSession)).toEqual([{ ok: false, error: 'busy' }]);
@@ -262,7 +262,7 @@ describe('the store', () => {
     entries: indexes.map((index) => ({ index, reign: 1, command: null })),
   });
 
-  it('answers a commit with one outcome an entry and the digest after the last', () => {
+  it('answers a commit with one outcome per entry and the final digest', () => {
     const lab = new Lab({ nodes: 2 }).start();
     for (const node of lab.nodes) node.do([commit(1, 2), commit(3)]);
     const [first, second] = lab.node(1).seen('executed');
@@ -272,7 +272,7 @@ describe('the store', () => {
     expect(lab.node(2).seen('executed')[1]?.digest).toBe(second?.digest);
   });
 
-  it('is read only once it has applied the index that the query waits for', () => {
+  it('runs a query only after applying the index that it waits for', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([{ type: 'query', query: 1, operation: get('/a'), atIndex: 2 }, commit(1)]);
     expect(lab.node(1).seen('queried')).toEqual([]);

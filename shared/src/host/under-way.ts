@@ -1,15 +1,15 @@
 import type { HostPorts } from './context.js';
 
-/** Counts what a run has asked of its disk and its signer and has had no answer to: while there is any, what comes of it can't be written down. */
+/** Counts a run's pending disk and crypto operations. A checkpoint cannot be taken while any are pending. */
 export class UnderWay {
   #count = 0;
 
-  /** Nothing is. */
+  /** Whether no operation is pending. */
   get isNone(): boolean {
     return this.#count === 0;
   }
 
-  /** The same ports, counted. */
+  /** Returns ports that count their pending operations. */
   watch({ disk, crypto, ...others }: HostPorts): HostPorts {
     return {
       ...others,

@@ -6,18 +6,21 @@ export type RequestAnswer =
   | { readonly ok: true; readonly result: Uint8Array }
   | { readonly ok: false; readonly error: RequestError };
 
-/** Those that are open, by rising numbers; who asked is not written down. */
+/**
+ * The checkpoint of `UserRequests`: the next id and the pending ids in ascending order. Callbacks are not
+ * saved.
+ */
 export type RequestsImage = { readonly next: RequestId; readonly open: readonly RequestId[] };
 
-/** What the users of this node have asked a run for, until it is answered. */
+/** Tracks the pending requests that this node's users have submitted to a run. */
 export class UserRequests {
   readonly #open = new Map<RequestId, (answer: RequestAnswer) => void>();
   #next: RequestId = 1;
   #closed = false;
 
   /**
-   * Has `make` put a request to the instance that users ask; undefined where this node has none. Answers with its number, by which `hear` knows
-   * it; null where it was refused at once.
+   * Assigns a request id and calls `dispatch` to pass the request to `target`, which is undefined if this
+   * node has no suitable instance. Returns the id, or null if the request was rejected immediately.
    */
   ask(
     asked: Instance | undefined,
@@ -32,7 +35,7 @@ export class UserRequests {
     return request;
   }
 
-  /** Has `done` hear the answer to a request that was open when an image was taken; nobody does without it. */
+  /** Attaches `done` to a request restored from a checkpoint. Without this call the result is discarded. */
   hear(request: RequestId, done: (answer: RequestAnswer) => void): void {
     if (this.#open.has(request)) this.#open.set(request, done);
   }
@@ -53,7 +56,7 @@ export class UserRequests {
     done(typeof answer === 'string' ? { ok: false, error: answer } : { ok: true, result: answer });
   }
 
-  /** Answers what is open, and all that comes, with `stopped`. */
+  /** Fails all pending and future requests with `stopped`. */
   close(): void {
     this.#closed = true;
     for (const done of [...this.#open.values()]) done({ ok: false, error: 'stopped' });

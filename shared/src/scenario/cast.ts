@@ -3,15 +3,15 @@ import { formatNodes } from './format.js';
 import { type Filter, type NodeView, type Stage, StageError } from './stage.js';
 import type { Nodes, RoleWord, Selection, Target } from './steps.js';
 
-/** A word that may stand for somebody stands for nobody at the moment. */
+/** Thrown when a valid node selector, such as `leader`, currently matches no node. */
 export class NobodyError extends StageError {}
 
-/** Who is who in a cluster: looks up numbers, roles and names when a step is taken. */
+/** Resolves the node numbers, roles and names in a scenario step to node ids, at the time the step runs. */
 export class Cast {
   readonly ids: readonly NodeId[];
   readonly #stage: Stage;
   readonly #names = new Map<string, NodeId>();
-  /** The sides of the last partition. */
+  /** The sides of the most recent partition. */
   #sides: readonly (readonly NodeId[])[] = [];
 
   constructor(ids: readonly NodeId[], stage: Stage) {
@@ -27,12 +27,15 @@ export class Cast {
     this.#sides = sides;
   }
 
-  /** In the order of their numbers, each once. Throws `StageError` when a word stands for nobody now. */
+  /**
+   * Returns the selected nodes in numeric order, without duplicates. Throws a `DriverError` if a selector
+   * currently matches no node.
+   */
   resolve({ of, but }: Nodes): readonly NodeId[] {
     const chosen = new Set(of.flatMap((target) => this.#resolveTarget(target)));
     for (const target of but) for (const id of this.#resolveTarget(target)) chosen.delete(id);
     const ids = this.ids.filter((id) => chosen.has(id));
-    if (ids.length === 0) throw new NobodyError(`${formatNodes({ of, but })} is nobody now`);
+    if (ids.length === 0) throw new NobodyError(`${formatNodes({ of, but })} matches no node now`);
     return ids;
   }
 
@@ -42,7 +45,10 @@ export class Cast {
     throw new StageError(`${formatNodes(nodes)} is ${[id, ...others].join(', ')}: name one of them`);
   }
 
-  /** Those given, or all that are up: never nobody, of whom anything would hold. */
+  /**
+   * Returns the given nodes, or all running nodes. Throws if there are none, because any condition would hold
+   * vacuously.
+   */
   resolveOrUp(nodes: Nodes | null): readonly NodeId[] {
     if (nodes !== null) return this.resolve(nodes);
     const up = this.ids.filter((id) => this.#stage.look(id).up);
@@ -58,7 +64,7 @@ export class Cast {
     };
   }
 
-  /** Those that believe to lead, the newest reign first. */
+  /** Returns the nodes that consider themselves leader, highest epoch first. */
   leaders(): readonly NodeId[] {
     const reign = (id: NodeId): number => this.#stage.look(id).observation?.reign ?? 0;
     return this.ids
@@ -76,7 +82,7 @@ export class Cast {
       case 'name': {
         const id = this.#names.get(target.name);
         if (id !== undefined) return [id];
-        throw new StageError(`nobody is called ${target.name}: write call leader as ${target.name} before`);
+        throw new StageError(`no node is called ${target.name}: write call leader as ${target.name} first`);
       }
       case 'role':
         return this.#resolveRole(target.role);
@@ -112,7 +118,7 @@ export class Cast {
   #leader(): NodeId {
     const [leader] = this.leaders();
     if (leader !== undefined) return leader;
-    throw new NobodyError('nobody leads now: write run until leader before');
+    throw new NobodyError('there is no leader now: write run until leader first');
   }
 
   #followers(): readonly NodeId[] {
@@ -123,11 +129,11 @@ export class Cast {
   #side(fits: (side: readonly NodeId[]) => boolean): readonly NodeId[] {
     const side = this.#sides.find(fits);
     if (side !== undefined) return side;
-    throw new NobodyError('the cluster has no such side now: write partition or isolate before');
+    throw new NobodyError('the cluster has no such side now: write partition or isolate first');
   }
 }
 
-/** Whether the node believes to lead. */
+/** Returns whether the node considers itself the leader. */
 export function leads(id: NodeId, { observation }: NodeView): boolean {
   return observation !== null && observation.leader === id;
 }

@@ -4,22 +4,25 @@ import { type Cast, NobodyError } from './cast.js';
 import { type NodeView, type Stage, type StageAnswer, StageError } from './stage.js';
 import type { Condition, ExpectedAnswer } from './steps.js';
 
-/** What conditions are asked of. A request's answer is null until it comes. */
+/** The state against which conditions are evaluated. A request's answer is null until it arrives. */
 export type Scene = {
   readonly stage: Stage;
   readonly cast: Cast;
   readonly answers: ReadonlyMap<string, StageAnswer | null>;
 };
 
-/** Whether a condition holds, and what was found: a sentence for whoever expected something else. */
+/** Whether a condition holds, and a description of the actual state for failure messages. */
 export type Verdict = { readonly holds: boolean; readonly found: string };
 
-/** Asks the cluster as it is now. Throws `StageError` for a question that no cluster could answer. */
+/**
+ * Evaluates a condition against the current cluster. Throws a `DriverError` if the condition is invalid for
+ * this cluster.
+ */
 export function judge(condition: Condition, scene: Scene): Verdict {
   try {
     return ask(condition, scene);
   } catch (error) {
-    // Who leads now, say, may be nobody for a while: then nothing holds of the leader.
+    // A role such as `leader` may temporarily match no node. The condition is then false.
     if (error instanceof NobodyError) return { holds: false, found: error.message };
     throw error;
   }
@@ -47,7 +50,7 @@ function ask(condition: Condition, scene: Scene): Verdict {
       const leader = scene.cast.resolveOne(condition.leader);
       return every(scene.cast.resolve(condition.nodes), scene, ({ observation }, id) => ({
         holds: observation !== null && observation.leader === leader,
-        found: `${id} follows ${observation?.leader ?? 'nobody'}`,
+        found: `${id} follows ${observation?.leader ?? 'no leader'}`,
       }));
     }
     case 'has': {
@@ -88,7 +91,7 @@ function ask(condition: Condition, scene: Scene): Verdict {
   }
 }
 
-/** A request's answer, in words. */
+/** Describes a request's answer for the transcript. */
 export function describeAnswer(answer: StageAnswer): string {
   if (!answer.ok) return `refused: ${answer.error}`;
   const { result } = answer;
@@ -129,7 +132,7 @@ function judgeLeads(among: readonly NodeId[], { cast }: Scene): Verdict {
   const leaders = cast.leaders().filter((id) => among.includes(id));
   return {
     holds: leaders.length > 0,
-    found: `${leaders.length === 0 ? 'nobody' : leaders.join(', ')} leads`,
+    found: `${leaders.length === 0 ? 'no node' : leaders.join(', ')} leads`,
   };
 }
 
@@ -159,14 +162,14 @@ function describeHeld(path: string, held: ReturnType<NodeView['value']>): string
   return `has ${path} = ${JSON.stringify(held.value)} version ${held.version}`;
 }
 
-/** Equal as JSON; the order of an object's keys counts, as it does on the wire. */
+/** Compares values as JSON text. Key order matters, as it does on the wire. */
 function isSame(a: Json, b: Json): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }
 
 function judgeSame(what: 'log' | 'store', nodes: readonly NodeId[], { stage }: Scene): Verdict {
   const views = nodes.map((id) => ({ id, ...stage.look(id) }));
-  // How far back a log reaches differs, since each node compacts its own: compared is what all of them still have.
+  // Each node compacts its log independently, so compare only the range that all of them still have.
   const fromIndex = Math.max(1, ...views.map(({ observation }) => observation?.firstIndex ?? 1));
   const told = views.map(({ id, observation, digest }) => {
     if (observation === null) return { id, tells: 'nothing: it is not running' };
@@ -176,7 +179,10 @@ function judgeSame(what: 'log' | 'store', nodes: readonly NodeId[], { stage }: S
   return { holds, found: told.map(({ id, tells }) => `${id} holds ${tells}`).join('; ') };
 }
 
-/** Two logs whose entries have the same reigns at the same indexes are equal: what log matching says. */
+/**
+ * Describes a log by the epoch of each index range. By the Log Matching property, equal descriptions mean
+ * equal logs.
+ */
 function tellLog({ lastIndex, logReigns }: Observation, fromIndex: number): string {
   const runs = logReigns.flatMap(([first, reign], at) => {
     const last = (logReigns[at + 1]?.[0] ?? lastIndex + 1) - 1;

@@ -21,7 +21,7 @@ function lineOf(body: TraceBody, kinds: ReadonlySet<string> = none): string | nu
   return eventLine(event, kinds)?.text ?? null;
 }
 
-describe('a trace event', () => {
+describe('transcript lines for trace events', () => {
   test.each<[string, TraceBody]>([
     ['is follower of n2, reign 3', { type: 'role', role: 'follower', reign: 3, leader: 'n2' }],
     ['is leader, reign 3', { type: 'role', role: 'leader', reign: 3, leader: 'n1' }],
@@ -39,11 +39,11 @@ describe('a trace event', () => {
     ],
     ['snapshot receiving from n2', { type: 'snapshot', phase: 'receiving', index: 0, peer: 'n2', bytes: 1 }],
     ['refuses a message: forged', { type: 'lost', message: '', from: 'n2', to: 'n1', reason: 'forged' }],
-  ])('reads: %s', (text, body) => {
+  ])('formats an event as: %s', (text, body) => {
     expect(lineOf(body)).toBe(text);
   });
 
-  test('of a message that was sent is told only where its kind is asked for', () => {
+  test('shows a sent message only if its kind was requested', () => {
     const sent: TraceBody = { type: 'sent', message: '', to: 'n2', info: { ...info, entries: 2 }, bytes: 9 };
     expect(lineOf(sent)).toBeNull();
     expect(lineOf(sent, new Set(['AppendEntries']))).toBe('AppendEntries, reign 2, 2 entries');
@@ -56,7 +56,7 @@ describe('a trace event', () => {
     { type: 'timerFired', timer: 'heartbeat' },
     { type: 'persisted', write: 1, ops: 1 },
     { type: 'peer', peer: 'n2', up: false },
-  ])('that tells nothing of the story is left out: $type', (body) => {
+  ])('omits a routine $type event', (body) => {
     expect(lineOf(body)).toBeNull();
   });
 });

@@ -2,12 +2,15 @@ import type { MessageInfo } from '../core/index.js';
 import type { TraceEvent } from '../trace/index.js';
 
 /**
- * What a transcript says of a trace event; null for what it leaves out. `to` is set for a message that was sent: lines that
- * differ in it alone fold into one.
+ * The transcript text for a trace event. `to` is set for a sent message, and lines that differ only in `to`
+ * are merged.
  */
 export type EventLine = { readonly text: string; readonly to: string | null };
 
-/** The line of an event of a server; of the messages only those whose kind is in `kinds`. */
+/**
+ * Returns the transcript line for a server's trace event, or null if it is omitted. Sent messages are
+ * included only if their kind is in `kinds`.
+ */
 export function eventLine(event: TraceEvent, kinds: ReadonlySet<string>): EventLine | null {
   switch (event.type) {
     case 'started':
@@ -41,7 +44,7 @@ export function eventLine(event: TraceEvent, kinds: ReadonlySet<string>): EventL
   }
 }
 
-/** `AppendEntries, reign 2, 3 entries`. */
+/** Formats a message for the transcript: its kind, answer, epoch and number of entries. */
 export function formatMessage({ kind, reign, entries, answer }: MessageInfo): string {
   const parts = [
     kind,
@@ -52,7 +55,7 @@ export function formatMessage({ kind, reign, entries, answer }: MessageInfo): st
   return parts.join(', ');
 }
 
-/** `delivers "hello" (1/1 of n1)`. */
+/** Formats a delivery, for example `delivers "hello" (1/1 of n1)`. */
 function deliveryText(event: Extract<TraceEvent, { type: 'delivery' }>): string {
   const { origin, incarnation, sequence, preview, isRecovered } = event;
   const when = isRecovered ? 'had delivered' : 'delivers';

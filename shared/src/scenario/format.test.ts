@@ -34,7 +34,7 @@ const selection: fc.Arbitrary<Selection> = fc.record({
 });
 const path = fc.constantFrom('/x', '/class/a', '/ä.b_c-1');
 const count = fc.integer({ min: 1, max: 1_000 });
-/** As the store takes it. */
+/** JSON values that the store accepts. */
 const json = fc
   .jsonValue({ maxDepth: 2 })
   .map((value) => JSON.parse(JSON.stringify(value)))
@@ -118,7 +118,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   plainStep.map((quiet) => ({ type: 'quietly' as const, step: quiet })),
 );
 
-test('every step is written as a command that is read as this very step', () => {
+test('parses every formatted step back to the same step', () => {
   fc.assert(
     fc.property(step, (built) => {
       expect(parseStep(formatStep(built))).toEqual(built);

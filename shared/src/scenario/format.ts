@@ -9,7 +9,7 @@ import {
   withinMsDefault,
 } from './steps.js';
 
-/** The command that `parseStep` reads as this step. */
+/** Formats a step as a scenario command. The inverse of `parseStep`. */
 export function formatStep(step: Step): string {
   switch (step.type) {
     case 'cluster': {
@@ -77,7 +77,7 @@ export function formatStep(step: Step): string {
   }
 }
 
-/** A request as it is written in a scenario. */
+/** Formats a store command in scenario syntax. */
 export function formatCommand(command: PlainCommand): string {
   switch (command.op) {
     case 'put':
@@ -95,7 +95,7 @@ export function formatCommand(command: PlainCommand): string {
   }
 }
 
-/** What a node is given to broadcast, or to propose, as it is written in a scenario. */
+/** Formats a `broadcast` or `propose` command in scenario syntax. */
 export function formatGiven(what: 'broadcast' | 'propose', value: Json): string {
   return `${what} ${JSON.stringify(value)}`;
 }

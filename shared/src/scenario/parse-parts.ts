@@ -13,7 +13,7 @@ import {
 import type { Word, WordReader } from './words.js';
 
 const nameShape = /^[a-z][a-z-]{1,19}$/;
-/** Words of the grammar that may follow nodes or begin a condition: as names they would be read otherwise. */
+/** Keywords that can follow a node list or start a condition. They would be ambiguous as names. */
 const grammarWords = [
   'among',
   'answered',
@@ -42,13 +42,13 @@ const grammarWords = [
 const reservedNames: ReadonlySet<string> = new Set([...roleWords, ...grammarWords]);
 const nodesHelp = `write nodes: numbers from 1 to ${nodesMax}, ${roleWords.join(', ')}, or names given by call`;
 
-/** A name for a node or a request. */
+/** Parses a name for a node or a request. */
 export function takeName(words: WordReader): string {
   const word = words.take('a name');
   if (reservedNames.has(word.text))
-    words.fail(`${word.text} has a meaning of its own: take another name`, word);
+    words.fail(`${word.text} is a reserved word: choose another name`, word);
   if (!nameShape.test(word.text)) {
-    words.fail(`${word.text} can't be a name: take 2 to 20 small letters, such as old`, word);
+    words.fail(`${word.text} can't be a name: use 2 to 20 lower-case letters, such as old`, word);
   }
   return word.text;
 }
@@ -62,7 +62,7 @@ export function takeWhole(words: WordReader, what: string, min: number, max: num
   return value;
 }
 
-/** `200ms` or `1.5s`, in ms. */
+/** Parses a duration such as `200ms` or `1.5s` and returns it in ms. */
 export function takeDuration(words: WordReader): number {
   const word = words.take('a time such as 200ms or 1.5s');
   const [, amount, unit] = /^(\d+(?:\.\d+)?)(ms|s)$/.exec(word.text) ?? [];
@@ -79,7 +79,7 @@ export function takeJson(words: WordReader, what: string): Json {
     return JSON.parse(word.text) as Json;
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    return words.fail(`${word.text} is no JSON: write a number, "text", true, null, [...] or {...}`, word);
+    return words.fail(`${word.text} is not valid JSON: write a number, "text", true, null, [...] or {...}`, word);
   }
 }
 
@@ -115,13 +115,13 @@ function takeTargets(words: WordReader): [Target, ...Target[]] {
   }
 }
 
-/** `leader`, `1 2 3`, `all but leader 3`. */
+/** Parses a node selector such as `leader`, `1 2 3` or `all but leader 3`. */
 export function takeNodes(words: WordReader): Nodes {
   const of = takeTargets(words);
   return { of, but: words.takeIf('but') ? takeTargets(words) : [] };
 }
 
-/** `messages`, `AppendEntries from leader to 3`. */
+/** Parses a message selector such as `messages` or `AppendEntries from leader to 3`. */
 export function takeSelection(words: WordReader): Selection {
   const kinds = words.takeIf('messages') ? [] : takeKinds(words);
   const from = words.takeIf('from') ? takeNodes(words) : null;
@@ -129,7 +129,7 @@ export function takeSelection(words: WordReader): Selection {
   return { kinds, from, to };
 }
 
-/** Kinds of messages begin with a capital, as the papers write them. */
+/** Parses one or more message kinds, which start with a capital letter as in the papers. */
 export function takeKinds(words: WordReader): readonly string[] {
   const kinds: string[] = [];
   while (kinds.length === 0 || /^[A-Z]/.test(words.peek())) {

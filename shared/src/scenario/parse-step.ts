@@ -16,7 +16,7 @@ import { WordReader } from './words.js';
 
 type Reader = (words: WordReader) => PlainStep;
 
-/** The commands by their first word. */
+/** The parser for each command, by its first word. */
 const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   ['cluster', takeCluster],
   ['call', takeCall],
@@ -48,7 +48,7 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   ['show', (words) => ({ type: 'show', kinds: words.takeIf('nothing') ? [] : takeKinds(words) })],
 ]);
 
-/** Reads one command. Throws `ScenarioError`, which says what to write instead. */
+/** Parses one scenario command. Throws a `ScenarioError` that says what to write instead. */
 export function parseStep(source: string, line = 1): Step {
   const words = new WordReader(source, line);
   const isQuiet = words.takeIf('quietly');
@@ -64,7 +64,7 @@ export function parseStep(source: string, line = 1): Step {
 }
 
 function takeCluster(words: WordReader): PlainStep {
-  const nodes = takeWhole(words, 'how many nodes', 1, nodesMax);
+  const nodes = takeWhole(words, 'the number of nodes', 1, nodesMax);
   const { text: protocol } = words.take('a protocol such as raft');
   const seed = words.takeIf('seed') ? takeWhole(words, 'a seed', 0, 0xffffffff) : 1;
   return { type: 'cluster', nodes, protocol, seed, options: words.done ? {} : takeJson(words, 'options') };
@@ -93,7 +93,7 @@ function takeCrash(words: WordReader): PlainStep {
   const nodes = takeNodes(words);
   let survivingWrites = 0;
   if (words.takeIf('keeping')) {
-    survivingWrites = takeWhole(words, 'how many writes under way survive', 1, 1_000);
+    survivingWrites = takeWhole(words, 'the number of pending writes that survive', 1, 1_000);
     words.takeWord('writes', 'write');
   }
   return { type: 'crash', nodes, survivingWrites };
@@ -127,7 +127,7 @@ function takeSlow(words: WordReader): PlainStep {
   const nodes = takeNodes(words);
   words.takeWord('to');
   if (isDisk) return { type: 'slowDisk', nodes, writeMs: takeDuration(words) };
-  const percent = takeWhole(words, 'how fast its clock goes', 1, 100);
+  const percent = takeWhole(words, 'the clock speed', 1, 100);
   words.takeWord('percent');
   return { type: 'slowClock', nodes, percent };
 }
@@ -178,7 +178,7 @@ function takeGiven(type: 'broadcast' | 'propose'): Reader {
   };
 }
 
-/** The store's own rules: values too large, for one. */
+/** Applies the store's own validation, such as the value size limit. */
 function checked(words: WordReader, command: PlainCommand): PlainCommand {
   try {
     return parseCommand(command);

@@ -7,16 +7,22 @@ import { type Link, type Stage, type StageAnswer, StageError } from './stage.js'
 import { type Condition, type Nodes, type PlainStep, plain, type Step } from './steps.js';
 import { StepTranscript } from './transcript.js';
 
-/** How long `settle` waits at most: far longer than any message is under way. */
+/** Maximum time that `settle` waits. Far longer than any message is in transit. */
 const settleMsMax = 60_000;
 
-/** What became of a scenario: the transcript of each step that was taken, and why it ended before its time, if it did. */
+/**
+ * The result of a scenario: the transcript of each step that ran, and the failure that ended it early, if
+ * any.
+ */
 export type Played = {
   readonly transcripts: readonly (readonly string[])[];
   readonly failure: { readonly step: number; readonly why: string } | null;
 };
 
-/** Plays steps on a stage, until the end or the first that fails: an expectation, a rule, or what can't be done. */
+/**
+ * Runs steps until the end or the first failure: an unmet expectation, a violated invariant, or a step that
+ * cannot be performed.
+ */
 export async function play(steps: readonly Step[], stage: Stage): Promise<Played> {
   const player = new Player(stage);
   const transcripts: (readonly string[])[] = [];
@@ -30,20 +36,23 @@ export async function play(steps: readonly Step[], stage: Stage): Promise<Played
 
 type Told = { readonly atMs: number; readonly node: NodeId; readonly text: string };
 
-/** What a step told, and why it failed; null: it did not. */
+/** A step's transcript, and the reason why it failed or null. */
 export type Taken = { readonly lines: readonly string[]; readonly why: string | null };
 
-/** Plays steps one by one; a lesson waits between them. */
+/** Runs a scenario one step at a time, so that a lesson can wait between steps. */
 export class Player {
   readonly #stage: Stage;
   readonly #answers = new Map<string, StageAnswer | null>();
   readonly #cuts = new Map<string, Link>();
-  /** Kinds of messages that steps spoke of, with the step that did first. */
+  /** The message kinds that steps have named, each with the first step that did. */
   readonly #kindsNamed = new Map<string, number>();
   #cast: Cast | null = null;
   #kindsShown: ReadonlySet<string> = new Set();
   #lostToCuts = 0;
-  /** Answers stand after what the nodes did at the same time: they come of it, and nodes tell a moment later. */
+  /**
+   * Answers waiting to be written. They follow node events with the same timestamp, which caused them but are
+   * traced slightly later.
+   */
   #toTell: Told[] = [];
   #transcript = new StepTranscript();
 
@@ -51,7 +60,7 @@ export class Player {
     this.#stage = stage;
   }
 
-  /** Takes the step that is number `at`, from 0. After a rule fell nothing happens any more. */
+  /** Runs a step, whose zero-based number is `at`. Nothing more happens after an invariant is violated. */
   async take(given: Step, at: number): Promise<Taken> {
     const step = plain(given);
     this.#transcript = new StepTranscript();
@@ -59,7 +68,7 @@ export class Player {
     try {
       this.#noteKinds(step, at);
       why = await this.#take(step);
-      // What it has set off at this very moment belongs to it.
+      // Events that the step triggers at this same instant belong to its transcript.
       if (this.#cast !== null) await this.#stage.run(this.#stage.nowMs, () => false);
     } catch (error) {
       if (!(error instanceof StageError)) throw error;
@@ -68,17 +77,20 @@ export class Player {
     this.#tellSeen();
     this.#tellAnswers(Number.POSITIVE_INFINITY);
     const { fall } = this.#stage;
-    if (fall !== null) why = `${fall.rule} fell at ${fall.node}: ${fall.sentence} Here: ${fall.why}`;
+    if (fall !== null) why = `${fall.rule} violated at ${fall.node}: ${fall.sentence} Details: ${fall.why}`;
     return { lines: given.type === 'quietly' ? [] : this.#transcript.lines(), why };
   }
 
-  /** A kind of message that a step named and nobody ever sent: a fault that touches nothing must not pass for a test. */
+  /**
+   * Returns a failure if a step named a message kind that was never sent, because a fault that affects
+   * nothing tests nothing.
+   */
   unheardOf(): Played['failure'] {
     const kinds = this.#stage.kindsSent();
     for (const [kind, step] of this.#kindsNamed) {
       if (kinds.has(kind)) continue;
       const sent = [...kinds].sort().join(', ');
-      return { step, why: `nobody ever sent a message of kind ${kind}: there were ${sent}` };
+      return { step, why: `no node sent a message of kind ${kind}: the kinds sent were ${sent}` };
     }
     return null;
   }
@@ -93,7 +105,7 @@ export class Player {
     return this.#cast;
   }
 
-  /** Answers with the reason when the step failed. */
+  /** Executes a step. Resolves to the reason if it failed, or null. */
   async #take(step: PlainStep): Promise<string | null> {
     if (step.type !== 'cluster') this.#running();
     switch (step.type) {
@@ -114,7 +126,7 @@ export class Player {
       case 'settle':
         return (await this.#stage.settle(this.#stage.nowMs + settleMsMax)) || this.#stage.fall !== null
           ? null
-          : `messages or writes were still under way after ${settleMsMax}ms: hold some, or run for a time instead`;
+          : `messages or writes were still pending after ${settleMsMax}ms: hold some, or run for a fixed time instead`;
       case 'expect': {
         const { holds, found } = judge(step.condition, this.#scene);
         return holds ? null : `expected ${formatCondition(step.condition)}, but ${found}`;
@@ -194,7 +206,7 @@ export class Player {
     }
   }
 
-  /** One after another, in the order of their numbers. */
+  /** Applies an action to each node in numeric order, one after another. */
   async #each(nodes: Nodes, act: (node: NodeId) => Promise<unknown>): Promise<void> {
     for (const node of this.#running().resolve(nodes)) await act(node);
   }
@@ -209,7 +221,7 @@ export class Player {
     const ended = await this.#pass(untilMs, () => !watch().holds);
     const { holds, found } = watch();
     if (!ended && holds) return null;
-    return `expected ${formatCondition(condition)} all the while, but at ${Math.round(this.#stage.nowMs)}ms ${found}`;
+    return `expected ${formatCondition(condition)} throughout, but at ${Math.round(this.#stage.nowMs)}ms ${found}`;
   }
 
   async #runUntil(condition: Condition, withinMs: number): Promise<string | null> {
@@ -219,7 +231,7 @@ export class Player {
     return came || holds ? null : `waited ${withinMs}ms for ${formatCondition(condition)}, but ${found}`;
   }
 
-  /** Lets time pass, and hears the nodes as it goes: an hour's events are not kept for its end. */
+  /** Advances time and records events as they occur, so that a long run does not buffer them all. */
   #pass(untilMs: number, done: () => boolean): Promise<boolean> {
     return this.#stage.run(untilMs, () => {
       this.#tellSeen();
@@ -234,7 +246,7 @@ export class Player {
     ask: (done: (answer: StageAnswer) => void) => void,
   ): void {
     if (name !== null && this.#answers.has(name)) {
-      throw new StageError(`a request is called ${name} already: take another name`);
+      throw new StageError(`a request is called ${name} already: choose another name`);
     }
     if (name !== null) this.#answers.set(name, null);
     ask((answer) => {
@@ -249,7 +261,7 @@ export class Player {
     await this.#stage.act({ type: 'setCuts', cuts: [...this.#cuts.values()] });
   }
 
-  /** Who is on no side is on one more. */
+  /** Partitions the cluster. Nodes that are not listed form one more side. */
   async #divide(given: readonly (readonly NodeId[])[]): Promise<void> {
     const cast = this.#running();
     const rest = cast.ids.filter((id) => !given.some((side) => side.includes(id)));
@@ -283,7 +295,7 @@ export class Player {
     for (const kind of kinds) if (!this.#kindsNamed.has(kind)) this.#kindsNamed.set(kind, at);
   }
 
-  /** Puts what the nodes have told meanwhile into the transcript. */
+  /** Adds the trace events emitted since the last call to the transcript. */
   #tellSeen(): void {
     for (const { atMs, event } of this.#stage.takeSeen()) {
       this.#tellAnswers(atMs);
@@ -294,7 +306,7 @@ export class Player {
     }
   }
 
-  /** Those that came before. */
+  /** Adds the answers that arrived before `beforeMs` to the transcript. */
   #tellAnswers(beforeMs: number): void {
     for (;;) {
       const [next] = this.#toTell;
@@ -305,7 +317,7 @@ export class Player {
   }
 }
 
-/** Steps that change the cluster and have nothing to say whether they succeed. */
+/** The steps that change the cluster and have no result to check. */
 type Acting = Exclude<
   PlainStep,
   {

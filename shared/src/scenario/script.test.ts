@@ -18,8 +18,8 @@ const played = {
   failure: null,
 };
 
-describe("a scenario's file", () => {
-  test('is commands, each with the transcript below it', () => {
+describe('scenario files', () => {
+  test('parses each command with the transcript below it', () => {
     expect(parseScript(source)).toEqual([
       expect.objectContaining({ line: 2, expected: ['0ms n1 n2 n3: is follower, reign 0'] }),
       expect.objectContaining({
@@ -31,7 +31,7 @@ describe("a scenario's file", () => {
     ]);
   });
 
-  test('gets a new transcript; comments, blank lines and commands stay as they are', () => {
+  test('rewrites transcripts and preserves comments, blank lines and commands', () => {
     expect(rewriteScript(source, played)).toBe(`# A story.
 cluster 3 raft
 | 0ms n1 n2 n3: is follower, reign 0
@@ -44,13 +44,13 @@ heal
 `);
   });
 
-  test('is as written once it was rewritten', () => {
+  test('matches the run after being rewritten', () => {
     const rewritten = rewriteScript(source, played);
     expect(rewriteScript(rewritten, played)).toBe(rewritten);
     expect(describeDifference(parseScript(rewritten), played)).toBeNull();
   });
 
-  test('can be made of steps', () => {
+  test('formats steps as a file that parses back to them', () => {
     const steps = [
       { type: 'cluster', nodes: 3, protocol: 'raft', seed: 1, options: {} },
       { type: 'crash', nodes: nodes('leader'), survivingWrites: 0 },
@@ -60,12 +60,12 @@ heal
   });
 
   test.each([
-    ['a transcript above all commands', '| early\ncluster 3 raft', 1, 'take out what begins with |'],
-    ['a command that is wrong', 'cluster 3 raft\n\nexplode', 3, 'there is no command explode'],
-    ['no cluster first', '# Hm.\nheal', 2, 'begin with a cluster'],
-    ['nothing at all', '', 1, 'begin with a cluster'],
-    ['too many lines', '\n'.repeat(scriptLinesMax), scriptLinesMax + 1, 'tell two stories'],
-  ])('is refused for %s, with the line', (_what, text, line, why) => {
+    ['a transcript above all commands', '| early\ncluster 3 raft', 1, 'remove the line that begins with |'],
+    ['an unknown command', 'cluster 3 raft\n\nexplode', 3, 'there is no command explode'],
+    ['a first command other than cluster', '# Hm.\nheal', 2, 'begin with a cluster'],
+    ['no commands', '', 1, 'begin with a cluster'],
+    ['too many lines', '\n'.repeat(scriptLinesMax), scriptLinesMax + 1, 'split it into two'],
+  ])('rejects a file with %s and reports the line', (_what, text, line, why) => {
     let error: unknown;
     try {
       parseScript(text);
@@ -77,8 +77,8 @@ heal
   });
 });
 
-describe('a difference', () => {
-  test('is shown below its command: what was expected, what came instead, what stands around it', () => {
+describe('describeDifference', () => {
+  test('shows missing, unexpected and context lines below their command', () => {
     const script = parseScript('cluster 3 raft\n| one\n| two\n| three');
     const transcripts = [['one', 'zwei', 'three']];
     expect(describeDifference(script, { transcripts, failure: null })).toBe(
@@ -86,18 +86,18 @@ describe('a difference', () => {
     );
   });
 
-  test('is a transcript that is missing, or one too many', () => {
+  test('reports transcripts that are missing or superfluous', () => {
     const script = parseScript('cluster 3 raft\nheal\n| gone');
     expect(describeDifference(script, { transcripts: [['new'], []], failure: null })).toBe(
       'line 1: cluster 3 raft\n+ | new\nline 2: heal\n- | gone',
     );
   });
 
-  test('ends with why the scenario failed, and says nothing of the steps that were not taken', () => {
+  test('ends with the failure reason and omits steps that did not run', () => {
     const script = parseScript('cluster 3 raft\nexpect leader\nheal\n| not there yet');
-    const failure = { step: 1, why: 'expected leader, but nobody leads' };
+    const failure = { step: 1, why: 'expected leader, but no node leads' };
     expect(describeDifference(script, { transcripts: [[], []], failure })).toBe(
-      'line 2: expect leader\n  failed: expected leader, but nobody leads',
+      'line 2: expect leader\n  failed: expected leader, but no node leads',
     );
   });
 });

@@ -4,21 +4,21 @@ import type { Played } from './play.js';
 import { plain, type Step } from './steps.js';
 import { ScenarioError, splitWords } from './words.js';
 
-/** A command of a scenario's file, with the transcript that is written below it. */
+/** A command in a scenario file, with the expected transcript written below it. */
 export type ScriptStep = { readonly line: number; readonly step: Step; readonly expected: readonly string[] };
 
-/** What a file may hold: a story, not a program. */
+/** Maximum number of lines in a scenario file. */
 export const scriptLinesMax = 2_000;
 const mark = '|';
 
-/** Reads a scenario's file. Throws `ScenarioError`. */
+/** Parses a scenario file. Throws a `ScenarioError` if it is invalid. */
 export function parseScript(source: string): readonly ScriptStep[] {
   const lines = source.split('\n');
   if (lines.length > scriptLinesMax) {
     throw new ScenarioError(
       scriptLinesMax + 1,
       1,
-      `a scenario has at most ${scriptLinesMax} lines: tell two stories`,
+      `a scenario has at most ${scriptLinesMax} lines: split it into two`,
     );
   }
   const steps: { line: number; step: Step; expected: string[] }[] = [];
@@ -30,7 +30,7 @@ export function parseScript(source: string): readonly ScriptStep[] {
         throw new ScenarioError(
           line,
           1,
-          `a line of transcript belongs below a command: take out what begins with ${mark}`,
+          `a transcript line belongs below a command: remove the line that begins with ${mark}`,
         );
       }
       last.expected.push(text.slice(mark.length).trim());
@@ -44,7 +44,9 @@ export function parseScript(source: string): readonly ScriptStep[] {
   return steps;
 }
 
-/** The file with the transcript of this play below its commands; all else as it was. */
+/**
+ * Returns the scenario file with its transcripts replaced by those of this run. Everything else is unchanged.
+ */
 export function rewriteScript(source: string, { transcripts }: Played): string {
   const linesOf = new Map(parseScript(source).map(({ line }, at) => [line, transcripts[at] ?? []]));
   const lines = source.split('\n').flatMap((text, at) => {
@@ -54,12 +56,15 @@ export function rewriteScript(source: string, { transcripts }: Played): string {
   return lines.join('\n');
 }
 
-/** A file for steps that were made in TypeScript, without a transcript. */
+/** Formats steps built in TypeScript as a scenario file without transcripts. */
 export function formatScript(steps: readonly Step[]): string {
   return steps.map((step) => `${formatStep(step)}\n`).join('');
 }
 
-/** Where the play differs from the transcript in the file, and why it failed; null when all is as written. */
+/**
+ * Describes how a run differs from the file's transcripts, and why it failed. Returns null if it passed and
+ * matches.
+ */
 export function describeDifference(
   script: readonly ScriptStep[],
   { transcripts, failure }: Played,
@@ -76,7 +81,10 @@ export function describeDifference(
   return parts.length === 0 ? null : parts.join('\n');
 }
 
-/** `-` for what was expected and did not come, `+` for what came instead; equal lines at both ends stand as they are. */
+/**
+ * Diffs two transcripts: `-` marks missing lines and `+` unexpected ones. Common lines at both ends are shown
+ * as context.
+ */
 function compareLines(expected: readonly string[], actual: readonly string[]): readonly string[] {
   let begin = 0;
   while (begin < Math.min(expected.length, actual.length) && expected[begin] === actual[begin]) begin += 1;

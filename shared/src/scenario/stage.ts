@@ -2,9 +2,9 @@ import type { MessageInfo, NodeId, Observation, RequestError, Violation } from '
 import type { CommandResult, Json, PlainCommand } from '../store/index.js';
 import type { TraceEvent } from '../trace/index.js';
 
-/** A step that this stage, or any, can't carry out now. The message says why and what to do instead. */
+/** Thrown when a scenario step cannot be performed. The message says why and what to do instead. */
 export class StageError extends Error {
-  override readonly name = 'StageError';
+  override readonly name = 'DriverError';
 }
 
 export type ClusterSpec = {
@@ -16,78 +16,88 @@ export type ClusterSpec = {
 
 export type Link = { readonly from: NodeId; readonly to: NodeId };
 
-/** A selection whose roles have been looked up; null: anybody. */
+/** A message selector with its nodes resolved to ids. Null matches any node. */
 export type Filter = {
   readonly kinds: readonly string[];
   readonly from: readonly NodeId[] | null;
   readonly to: readonly NodeId[] | null;
 };
 
-/** What a step does to the cluster, with nodes by id: roles and names have been looked up. */
+/** The action that a step performs on the cluster, with roles and names resolved to node ids. */
 export type Action =
   | { readonly type: 'crash'; readonly node: NodeId; readonly survivingWrites: number }
   | { readonly type: 'restart'; readonly node: NodeId }
-  /** These links are cut, and no others. */
+  /** Replaces the set of cut links. */
   | { readonly type: 'setCuts'; readonly cuts: readonly Link[] }
   | { readonly type: 'hold' | 'release'; readonly filter: Filter }
   | { readonly type: 'deliver' | 'copy' | 'drop'; readonly first: boolean; readonly filter: Filter }
   | { readonly type: 'fire'; readonly node: NodeId; readonly timer: string }
   | { readonly type: 'slowDisk'; readonly node: NodeId; readonly writeMs: number }
-  /** Its clock goes at this share of a true one's speed; 100 ends that. */
+  /** Runs the node's clock at this percentage of normal speed. 100 ends the fault. */
   | { readonly type: 'slowClock'; readonly node: NodeId; readonly percent: number }
   | { readonly type: 'failWrite'; readonly node: NodeId };
 
-/** A message that a step has touched. */
+/** A held message that a step delivered, copied or dropped. */
 export type HeldMessage = Link & { readonly info: MessageInfo };
 
-/** What can be seen of one node now. */
+/** The currently observable state of one node. */
 export type NodeView = {
   readonly up: boolean;
-  /** Null before its disk has been opened, and while it is down. */
+  /** Null while the node is down or its disk is still opening. */
   readonly observation: Observation | null;
   readonly digest: string | null;
-  /** What its store has applied for a path; version 0: nothing. Null while it is down. */
+  /**
+   * Returns the applied value at a path, with version 0 if there is none. Returns null while the node is
+   * down.
+   */
   readonly value: (path: string) => { readonly value: Json; readonly version: number } | null;
 };
 
-/** What was chosen, and of whose proposals. */
+/** The value that was chosen, and the node that proposed it. */
 export type Choice = { readonly ok: true; readonly op: 'propose'; readonly value: Json; readonly by: NodeId };
 
-/** A broadcast that was taken on has no result: null. */
+/** The answer to a scenario's request. An accepted broadcast has a null result. */
 export type StageAnswer =
   | { readonly ok: true; readonly result: CommandResult | Choice | null }
   | { readonly ok: false; readonly error: RequestError };
 
-/** A trace event with the stage's time, which goes on through crashes. */
+/** A trace event with the driver's time, which continues across crashes. */
 export type Seen = { readonly atMs: number; readonly event: TraceEvent };
 
-/** A rule that fell, with the sentence that it breaks. */
+/** An invariant violation, with the statement of the invariant and the time. */
 export type Fall = Violation & { readonly sentence: string; readonly atMs: number };
 
 /**
- * Where a scenario is played: the simulator's world, or a live room. It knows nodes by id alone, and no language. Methods
- * that act reject with a `StageError` when they can't.
+ * The cluster on which a scenario runs: a simulation or a live room. A driver identifies nodes only by id and
+ * knows nothing of the scenario language. Its methods reject with a `DriverError` if they cannot perform an
+ * action.
  */
 export interface Stage {
-  /** Ms since the cluster was opened. */
+  /** Time since the cluster was opened, in ms. */
   readonly nowMs: number;
-  /** The first rule that fell. Nothing goes on after it. */
+  /** The first invariant violation, after which the cluster stops. */
   readonly fall: Fall | null;
-  /** Starts a cluster; answers with its nodes, in the order of their numbers. Once for each stage. */
+  /** Starts the cluster and resolves to its nodes in numeric order. May be called only once. */
   open(spec: ClusterSpec): Promise<readonly NodeId[]>;
-  /** Answers with the messages that a `deliver`, `copy` or `drop` touched, oldest first. */
+  /** Performs an action. Resolves to the messages affected by a `deliver`, `copy` or `drop`, oldest first. */
   act(action: Action): Promise<readonly HeldMessage[]>;
-  /** Hands a command to a node's client; `done` is called once, when it has been answered. */
+  /** Submits a command through a node's client and calls `done` once with the answer. */
   request(node: NodeId, command: PlainCommand, done: (answer: StageAnswer) => void): void;
-  /** The same for a value to broadcast, or to propose. */
+  /** Submits a value to broadcast or propose, and calls `done` once with the answer. */
   give(node: NodeId, what: 'broadcast' | 'propose', value: Json, done: (answer: StageAnswer) => void): void;
-  /** Lets time pass until `untilMs`, a fall, or until `done` says so, asked after each event. Answers whether `done` did. */
+  /**
+   * Advances time until `untilMs`, a violation, or `done` returns true. `done` is checked after each event.
+   * Resolves to whether it returned true.
+   */
   run(untilMs: number, done: () => boolean): Promise<boolean>;
-  /** Lets time pass until no message and no write is under way, `untilMs` at most. Answers whether all came to rest. */
+  /**
+   * Advances time until no message or write is pending, up to `untilMs`. Resolves to whether the cluster
+   * settled.
+   */
   settle(untilMs: number): Promise<boolean>;
   look(node: NodeId): NodeView;
-  /** The kinds of all messages that were sent so far, by the protocol's own names. */
+  /** Returns the kinds of all messages sent so far, as the protocol names them. */
   kindsSent(): ReadonlySet<string>;
-  /** What the nodes have told since the last call. */
+  /** Returns the trace events emitted since the last call. */
   takeSeen(): readonly Seen[];
 }

@@ -2,10 +2,10 @@ import type { Json, PlainCommand } from '../store/index.js';
 
 type NonEmpty<T> = readonly [T, ...T[]];
 
-/** Nodes in one cluster: `1` to `9`, or `n1` to `n9`. */
+/** Maximum number of nodes in a scenario. They are written `1` to `9`, or `n1` to `n9`. */
 export const nodesMax = 9;
 
-/** Words that stand for nodes by what they do at the moment the step is taken. */
+/** Keywords that select nodes by their role or state at the time a step runs. */
 export const roleWords = [
   'leader',
   'follower',
@@ -21,36 +21,38 @@ export type RoleWord = (typeof roleWords)[number];
 export type Target =
   | { readonly kind: 'node'; readonly number: number }
   | { readonly kind: 'role'; readonly role: RoleWord }
-  /** Given by an earlier `call`. */
+  /** A name assigned by an earlier `call`. */
   | { readonly kind: 'name'; readonly name: string };
 
-/** Whom a step is about: all of `of`, without those of `but`. */
+/** Selects the nodes in `of`, except those in `but`. */
 export type Nodes = { readonly of: NonEmpty<Target>; readonly but: readonly Target[] };
 
-/** Which messages a step is about. No `kinds`: of any kind; null: from, or to, anybody. */
+/**
+ * Selects messages by kind, sender and receiver. Empty `kinds` matches any kind, and null matches any node.
+ */
 export type Selection = {
   readonly kinds: readonly string[];
   readonly from: Nodes | null;
   readonly to: Nodes | null;
 };
 
-/** What may be asked about the cluster at any moment. */
+/** A condition on the cluster's state that can be evaluated at any time. */
 export type Condition =
   | { readonly type: 'not'; readonly condition: Condition }
-  /** One of `among` leads. */
+  /** One of the nodes in `among` is the leader. */
   | { readonly type: 'leads'; readonly among: Nodes | null }
-  /** Each of them is in this role (the protocol's own word), or `up`, or `down`. */
+  /** Each node has this protocol-specific role, or is `up` or `down`. */
   | { readonly type: 'is'; readonly nodes: Nodes; readonly role: string }
-  /** Each of them takes `leader` for the leader. */
+  /** Each node regards `leader` as the leader. */
   | { readonly type: 'follows'; readonly nodes: Nodes; readonly leader: Nodes }
-  /** Each of them shows this value: a field of the observation, or of its detail. */
+  /** Each node has this value in a field of its observation or of the observation's `detail`. */
   | {
       readonly type: 'has';
       readonly nodes: Nodes;
       readonly field: string;
       readonly value: string | number | boolean | null;
     }
-  /** Each one's store has applied it. Without `nodes`: of all that are up. */
+  /** Each node's store has this value at the path. Without `nodes`, applies to all running nodes. */
   | {
       readonly type: 'holds';
       readonly path: string;
@@ -60,7 +62,7 @@ export type Condition =
     }
   | { readonly type: 'lacks'; readonly path: string; readonly nodes: Nodes | null }
   | { readonly type: 'same'; readonly what: 'log' | 'store'; readonly nodes: Nodes | null }
-  /** The request of that name has its result; `expected` null: any. */
+  /** The named request has been answered. If `expected` is null, any result matches. */
   | { readonly type: 'answered'; readonly request: string; readonly expected: ExpectedAnswer | null }
   | { readonly type: 'refused'; readonly request: string };
 
@@ -68,10 +70,10 @@ export type ExpectedAnswer =
   | { readonly kind: 'value'; readonly value: Json }
   | { readonly kind: 'version'; readonly version: number };
 
-/** One step of a scenario; `quietly`: with nothing of it in the transcript. */
+/** One step of a scenario. `quietly` omits the step's events from the transcript. */
 export type Step = PlainStep | { readonly type: 'quietly'; readonly step: PlainStep };
 
-/** What is done or asked. Times are in ms of the stage's clock. */
+/** A scenario action or assertion. Times are in ms on the driver's clock. */
 export type PlainStep =
   | {
       readonly type: 'cluster';
@@ -80,25 +82,25 @@ export type PlainStep =
       readonly seed: number;
       readonly options: Json;
     }
-  /** From here on `name` is this very node, whatever becomes of it. */
+  /** Binds `name` to this node for the rest of the scenario, even if its role changes. */
   | { readonly type: 'call'; readonly node: Nodes; readonly name: string }
   | { readonly type: 'run'; readonly forMs: number; readonly while: Condition | null }
   | { readonly type: 'runUntil'; readonly condition: Condition; readonly withinMs: number }
-  /** Until no message and no write is under way; held messages wait. */
+  /** Runs until no message or write is pending, ignoring held messages. */
   | { readonly type: 'settle' }
   | { readonly type: 'expect'; readonly condition: Condition }
-  /** `survivingWrites` of those under way reach the disk, though nobody is told. */
+  /** `survivingWrites` of the pending writes reach the disk without being acknowledged. */
   | { readonly type: 'crash'; readonly nodes: Nodes; readonly survivingWrites: number }
   | { readonly type: 'restart'; readonly nodes: Nodes }
   | { readonly type: 'cut'; readonly from: Nodes; readonly to: Nodes; readonly bothWays: boolean }
-  /** Cuts the sides off from each other; who is on none of them is on one more side. */
+  /** Cuts all links between the sides. Nodes that are not listed form one more side. */
   | { readonly type: 'partition'; readonly sides: NonEmpty<Nodes> }
   | { readonly type: 'isolate'; readonly nodes: Nodes }
   | { readonly type: 'heal' }
-  /** Messages sent from now on wait, until they are delivered, dropped or released. */
+  /** Holds matching messages sent from now on until they are delivered, dropped or released. */
   | { readonly type: 'hold'; readonly messages: Selection }
   | { readonly type: 'release'; readonly messages: Selection }
-  /** `copy` hands over a copy; the message itself stays held. `first`: the oldest alone. */
+  /** `copy` delivers a duplicate and keeps the original held. `first` selects only the oldest message. */
   | { readonly type: 'deliver' | 'copy' | 'drop'; readonly first: boolean; readonly messages: Selection }
   | { readonly type: 'fire'; readonly timer: string; readonly nodes: Nodes }
   | { readonly type: 'slowDisk'; readonly nodes: Nodes; readonly writeMs: number }
@@ -110,37 +112,43 @@ export type PlainStep =
       readonly at: Nodes;
       readonly name: string | null;
     }
-  /** Hands a node a value for all nodes, or to choose from. */
+  /** Gives a node a value to broadcast or propose. */
   | {
       readonly type: 'broadcast' | 'propose';
       readonly value: Json;
       readonly at: Nodes;
       readonly name: string | null;
     }
-  /** Sends of these kinds are in the transcript from now on, and no others. */
+  /** From now on, the transcript shows sent messages of exactly these kinds. */
   | { readonly type: 'show'; readonly kinds: readonly string[] };
 
-/** How long `run until` waits without a `within`. */
+/** The timeout of `run until` if no `within` is given. */
 export const withinMsDefault = 10_000;
-/** A virtual hour: longer than any story. */
+/** Maximum duration of a step: one hour of virtual time. */
 export const durationMsMax = 3_600_000;
 
-/** What a step does, told or not. */
+/** Returns the step without its `quietly` wrapper. */
 export function plain(step: Step): PlainStep {
   return step.type === 'quietly' ? step.step : step;
 }
 
-/** Nodes by number, role or name: `nodes('leader', 3)`. Throws `RangeError` for a number that no node has. */
+/**
+ * Builds a node selector from numbers, roles or names, as in `nodes('leader', 3)`. Throws a `RangeError` for
+ * an invalid number.
+ */
 export function nodes(first: number | string, ...others: readonly (number | string)[]): Nodes {
   return { of: [target(first), ...others.map(target)], but: [] };
 }
 
-/** Those of `of` that are not in `but`. */
+/** Builds a selector for the nodes of `of` that are not in `but`. */
 export function except(of: Nodes, but: Nodes): Nodes {
   return { of: of.of, but: [...of.but, ...but.of] };
 }
 
-/** All messages, or those of some kinds; narrowed by `route`. */
+/**
+ * Builds a selector for messages of the given kinds (by default all), optionally limited by sender and
+ * receiver.
+ */
 export function messages(
   kinds: readonly string[] = [],
   route: { readonly from?: Nodes; readonly to?: Nodes } = {},

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { linesPerStepMax, StepTranscript } from './transcript.js';
 
-describe('the transcript of a step', () => {
-  test('folds what several nodes say within a few ms, under the time of the first', () => {
+describe('StepTranscript', () => {
+  test('merges identical events of several nodes within a few ms, at the time of the first', () => {
     const transcript = new StepTranscript();
     transcript.add(10, 'n3', 'applies 1');
     transcript.add(11, 'n1', 'applies 1');
@@ -10,7 +10,7 @@ describe('the transcript of a step', () => {
     expect(transcript.lines()).toEqual(['10ms n1 n3: applies 1', '90ms n2: applies 1']);
   });
 
-  test('keeps what happens at one node in its order', () => {
+  test("does not merge lines if that would reorder a node's events", () => {
     const transcript = new StepTranscript();
     transcript.add(10, 'n1', 'applies 1');
     transcript.add(10, 'n2', 'is leader, reign 1');
@@ -22,7 +22,7 @@ describe('the transcript of a step', () => {
     ]);
   });
 
-  test('tells a message once, with all whom it went to, or all from whom it came', () => {
+  test('lists a repeated message once, with all its receivers or all its senders', () => {
     const transcript = new StepTranscript();
     for (const to of ['n2', 'n3', 'n2']) transcript.add(10, 'n1', 'RequestVote', to);
     for (const from of ['n3', 'n2']) transcript.add(12, from, 'RequestVoteResponse, yes', 'n1');
@@ -33,7 +33,7 @@ describe('the transcript of a step', () => {
     ]);
   });
 
-  test('is never longer than somebody reads', () => {
+  test("truncates a step's transcript at the line limit", () => {
     const transcript = new StepTranscript();
     for (let at = 0; at < linesPerStepMax + 3; at++) transcript.add(at, 'n1', `applies ${at}`);
     expect(transcript.lines()).toHaveLength(linesPerStepMax + 1);

@@ -1,18 +1,18 @@
 import type { NodeId } from '../core/index.js';
 
-/** What is told of one step at most: whoever reads a transcript wants a story, not a log. */
+/** Maximum number of transcript lines per step, which keeps transcripts readable. */
 export const linesPerStepMax = 200;
-/** The same at several nodes within this time is one line: an answer of each takes about so long. */
+/** Identical events on several nodes within this time, about one round trip, share a line. */
 const foldWithinMs = 5;
 
 type Line = { readonly atMs: number; readonly nodes: NodeId[]; readonly to: NodeId[]; readonly text: string };
 
-/** Collects what happens in one step, and folds what says the same. */
+/** Collects the transcript of one step and merges equivalent lines. */
 export class StepTranscript {
   readonly #lines: Line[] = [];
   #more = 0;
 
-  /** Something that happened at a node; `to`: a message that it sent there. */
+  /** Adds an event at a node. `to` is the receiver if the event is a sent message. */
   add(atMs: number, node: NodeId, text: string, to: NodeId | null = null): void {
     const folds = to === null ? this.#sameElsewhere(atMs, node, text) : this.#sentBefore(node, to, text);
     if (folds !== undefined) {
@@ -30,7 +30,7 @@ export class StepTranscript {
     return this.#more === 0 ? lines : [...lines, `and ${this.#more} more`];
   }
 
-  /** A line that another node may join: what happened at that node stays in its order. */
+  /** Finds a recent identical line that this node can join without reordering its own events. */
   #sameElsewhere(atMs: number, node: NodeId, text: string): Line | undefined {
     const at = this.#lines.findLastIndex((line) => line.text === text && line.to.length === 0);
     const line = this.#lines[at];
@@ -38,7 +38,10 @@ export class StepTranscript {
     return this.#lines.slice(at + 1).some(({ nodes }) => nodes.includes(node)) ? undefined : line;
   }
 
-  /** Heartbeats and repetitions are told once a step: one line for what goes to several, or comes from several. */
+  /**
+   * Finds an identical send with the same sender or receiver, so that heartbeats and retries appear once per
+   * step.
+   */
   #sentBefore(node: NodeId, to: NodeId, text: string): Line | undefined {
     const isOnly = (ids: readonly NodeId[], id: NodeId): boolean => ids.length === 1 && ids[0] === id;
     const sent = this.#lines.filter((line) => line.to.length > 0 && line.text === text);

@@ -1,4 +1,4 @@
-/** A line that can't be understood, or a scenario that can't go on. Line and column count from 1. */
+/** Thrown for an invalid scenario or one that cannot continue. Line and column start at 1. */
 export class ScenarioError extends Error {
   override readonly name = 'ScenarioError';
 
@@ -15,7 +15,7 @@ export type Word = { readonly text: string; readonly column: number };
 
 const closing: { readonly [opening: string]: string } = { '{': '}', '[': ']' };
 
-/** Splits a command at its blanks. JSON stays in one piece, its blanks included; a `#` begins a comment. */
+/** Splits a command into words at whitespace. A JSON value counts as one word, and `#` starts a comment. */
 export function splitWords(source: string, line: number): readonly Word[] {
   const words: Word[] = [];
   let at = 0;
@@ -42,7 +42,7 @@ function endOfWord(source: string, start: number, line: number): number {
   return at;
 }
 
-/** The place after the closing quote. */
+/** Returns the position after the closing quote. */
 function endOfText(source: string, start: number, line: number): number {
   for (let at = start + 1; at < source.length; at++) {
     const letter = source.charAt(at);
@@ -65,7 +65,7 @@ function endOfNested(source: string, start: number, line: number): number {
   throw new ScenarioError(line, start + 1, `this JSON does not end: close it with ${open.at(-1)}`);
 }
 
-/** The words of one command, read from left to right. */
+/** Reads the words of one command from left to right. */
 export class WordReader {
   readonly #words: readonly Word[];
   readonly #line: number;
@@ -83,12 +83,12 @@ export class WordReader {
     return this.#at >= this.#words.length;
   }
 
-  /** The next word, or the one so many after it, left in its place; '' when there is none. */
+  /** Returns the word `ahead` positions after the next one without consuming it, or an empty string. */
   peek(ahead = 0): string {
     return this.#words[this.#at + ahead]?.text ?? '';
   }
 
-  /** Takes the next word. Throws when there is none; `what` says what belongs there. */
+  /** Consumes the next word. If there is none, throws an error that asks for `what`. */
   take(what: string): Word {
     const word = this.#words[this.#at];
     if (word === undefined) this.fail(`write ${what} here`);
@@ -96,7 +96,7 @@ export class WordReader {
     return word;
   }
 
-  /** Takes the next word if it is this one. */
+  /** Consumes the next word if it equals `text`. */
   takeIf(text: string): boolean {
     if (this.peek() !== text || this.done) return false;
     this.#at += 1;
@@ -113,11 +113,11 @@ export class WordReader {
     const word = this.#words[this.#at];
     if (word !== undefined) {
       const what = `the command is complete before ${word.text}`;
-      this.fail(`${what}: take it out, or write it on a line of its own`, word);
+      this.fail(`${what}: remove it, or write it on a line of its own`, word);
     }
   }
 
-  /** Throws about `word`, or about the place where the next one is missing. */
+  /** Throws a `ScenarioError` located at `word`, or at the end of the line if there is none. */
   fail(why: string, word: Word | undefined = this.#words[this.#at]): never {
     throw new ScenarioError(this.#line, word?.column ?? this.#end, why);
   }

@@ -1,7 +1,7 @@
 import type { NodeId } from '../core/index.js';
 import type { LinkName, PartitionShape } from './partitions.js';
 
-/** What the nemesis does once; times in ms of the world's time. What lasts, ends by itself after `forMs`. */
+/** A single fault injected by the nemesis. Times are in simulated ms. A lasting fault ends after `forMs`. */
 export type FaultDeed =
   | {
       readonly type: 'cut';
@@ -9,29 +9,34 @@ export type FaultDeed =
       readonly links: readonly LinkName[];
       readonly forMs: number;
     }
-  /** Whoever leads then can't be reached, and reaches nobody: it may believe for a while that it still leads. */
+  /** Isolates the current leader, which may continue to act as leader for a while. */
   | { readonly type: 'cut-leader'; readonly forMs: number }
-  /** Whoever leads then is asked to hand over to `to`, or to the next, and is cut off as soon as that one begins a reign. */
+  /**
+   * Asks the current leader to transfer leadership to `to` (or to the next node, if `to` leads), and isolates
+   * it as soon as the successor starts a new epoch.
+   */
   | { readonly type: 'hand-over'; readonly to: NodeId; readonly forMs: number }
-  /** The link delivers nothing, and then everything. */
+  /** The link buffers all messages and then delivers them at once. */
   | { readonly type: 'clog'; readonly from: NodeId; readonly to: NodeId; readonly forMs: number }
-  /** Of the writes under way the first `survivingWrites` are there after the restart, though nobody was told. */
+  /** The first `survivingWrites` pending writes survive the crash without having been acknowledged. */
   | {
       readonly type: 'crash';
       readonly node: NodeId;
       readonly survivingWrites: number;
       readonly downMs: number;
     }
-  /** The next flush fails after its first `survivingWrites` writes; the host crashes then, and is down for `downMs`. */
+  /**
+   * The next flush fails after `survivingWrites` writes. The node then crashes and stays down for `downMs`.
+   */
   | {
       readonly type: 'fail-write';
       readonly node: NodeId;
       readonly survivingWrites: number;
       readonly downMs: number;
     }
-  /** Nothing reaches the disk until the time is over. */
+  /** No write reaches the disk until the stall ends. */
   | { readonly type: 'stall-disk'; readonly node: NodeId; readonly forMs: number }
-  /** The node's clock runs at `rate`, 1 being true, and its later lives begin `offsetMs` ahead. */
+  /** The node's clock runs at `rate` (1 is correct), and later incarnations start `offsetMs` ahead. */
   | {
       readonly type: 'drift-clock';
       readonly node: NodeId;
@@ -40,15 +45,15 @@ export type FaultDeed =
       readonly forMs: number;
     }
   | { readonly type: 'jump-clock'; readonly node: NodeId; readonly byMs: number }
-  /** The lab's pause, on this node alone: its clock stands still, its messages wait. */
+  /** Pauses this node only: its cluster time stops and its messages wait. */
   | { readonly type: 'pause'; readonly node: NodeId; readonly forMs: number }
-  /** Whatever happens to the node it notices late, at every `everyMs`, all at once: a hidden tab. */
+  /** The node handles its events in bursts, once every `everyMs`, like a hidden tab. */
   | { readonly type: 'throttle'; readonly node: NodeId; readonly everyMs: number; readonly forMs: number }
-  /** Nothing runs at all; then everything has arrived, and the time has passed. */
+  /** The node runs nothing while its clock continues, then handles everything that has accumulated. */
   | { readonly type: 'freeze'; readonly node: NodeId; readonly forMs: number }
   /**
-   * The same, while the machine's clock stands still: only its date goes on. Its network comes back `offlineMs` after it has woken up.
-   * Null for whoever leads then.
+   * Like `freeze`, but the monotonic clock stops and only the date advances. The network returns `offlineMs`
+   * after waking. A null node means the current leader.
    */
   | {
       readonly type: 'sleep';
@@ -65,17 +70,20 @@ export type FaultDeed =
       readonly forMs: number;
       readonly seed: number;
     }
-  /** The node and its disk are gone. It never comes back: with amnesia it must not. */
+  /** Permanently removes the node and its disk. A node that has lost its state must not rejoin. */
   | { readonly type: 'lose-disk'; readonly node: NodeId }
-  /** The node crashes and is not started again. */
+  /** The node crashes and is never restarted. */
   | { readonly type: 'leave-down'; readonly node: NodeId }
-  /** As many nodes as it takes are left in peace until they have answered; `seed` draws which, and what is cut around them. */
+  /**
+   * Starts a stable period, in which a quorum runs without faults until it has answered. `seed` selects its
+   * members and the links cut around them.
+   */
   | { readonly type: 'lull'; readonly seed: number };
 
-/** A deed, when it is done, and the name by which a run can be told to do it or leave it: `crashes-3`. */
+/** A scheduled fault. Its `id`, such as `crashes-3`, can be used to include it in a run or exclude it. */
 export type FaultAction = { readonly id: string; readonly atMs: number; readonly deed: FaultDeed };
 
-/** An action as a line for people. */
+/** Formats a fault action as one human-readable line. */
 export function actionText({ id, deed }: FaultAction): string {
   return `${id}: ${deedText(deed)}`;
 }
@@ -87,9 +95,9 @@ function deedText(deed: FaultDeed): string {
       return `cut (${deed.shape}) ${links} for ${ms(deed.forMs)}`;
     }
     case 'cut-leader':
-      return `cut off whoever leads for ${ms(deed.forMs)}`;
+      return `isolate the leader for ${ms(deed.forMs)}`;
     case 'hand-over':
-      return `let whoever leads hand over to ${deed.to}, and cut it off for ${ms(deed.forMs)}`;
+      return `transfer leadership to ${deed.to} and isolate the old leader for ${ms(deed.forMs)}`;
     case 'clog':
       return `clog ${deed.from}>${deed.to} for ${ms(deed.forMs)}`;
     case 'crash':
@@ -99,13 +107,13 @@ function deedText(deed: FaultDeed): string {
     case 'stall-disk':
       return `stall the disk of ${deed.node} for ${ms(deed.forMs)}`;
     case 'drift-clock':
-      return `let the clock of ${deed.node} run at ${deed.rate.toFixed(3)}, ${ms(deed.offsetMs)} ahead, for ${ms(deed.forMs)}`;
+      return `run the clock of ${deed.node} at rate ${deed.rate.toFixed(3)}, ${ms(deed.offsetMs)} ahead, for ${ms(deed.forMs)}`;
     case 'jump-clock':
       return `move the clock of ${deed.node} forward by ${ms(deed.byMs)}`;
     case 'throttle':
       return `throttle ${deed.node} to one turn in ${ms(deed.everyMs)} for ${ms(deed.forMs)}`;
     case 'sleep':
-      return `let ${deed.node ?? 'whoever leads'} sleep for ${ms(deed.forMs)}, and be cut off for ${ms(deed.offlineMs)} more`;
+      return `put ${deed.node ?? 'the leader'} to sleep for ${ms(deed.forMs)}, offline for ${ms(deed.offlineMs)} more`;
     case 'pause':
     case 'freeze':
       return `${deed.type} ${deed.node} for ${ms(deed.forMs)}`;
@@ -114,11 +122,11 @@ function deedText(deed: FaultDeed): string {
       return `${command} for ${ms(deed.forMs)}; some nodes may miss it`;
     }
     case 'lose-disk':
-      return `lose the disk of ${deed.node} for good`;
+      return `lose the disk of ${deed.node} permanently`;
     case 'leave-down':
-      return `crash ${deed.node} for good`;
+      return `crash ${deed.node} permanently`;
     case 'lull':
-      return 'leave as many nodes in peace as it takes';
+      return 'start a stable period for a quorum';
   }
 }
 

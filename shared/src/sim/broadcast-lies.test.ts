@@ -14,7 +14,7 @@ function known(name: string): AnyProtocol {
   return protocol;
 }
 
-/** Four hosts, the first of which lies and then broadcasts. */
+/** Runs four nodes, the first of which is Byzantine and broadcasts a message. */
 function told(name: string, strategy: Strategy) {
   const protocol = known(name);
   const options = protocol.parseOptions({});
@@ -42,10 +42,10 @@ function told(name: string, strategy: Strategy) {
 }
 
 describe.each(runnableProtocols('broadcast'))('%s broadcast', (name) => {
-  test('an origin that equivocates makes honest nodes deliver two contents under one name, and is found out', () => {
+  test('an equivocating origin makes correct nodes deliver different payloads under one id, and is detected', () => {
     const { texts, failures, broken, evidence } = told(name, 'equivocating');
     expect(texts[0]).toEqual(['meet at 5']);
-    // Each honest node delivers once, and not all the same.
+    // Each correct node delivers once, but they disagree.
     expect(texts.slice(1).map(({ length }) => length)).toEqual([1, 1, 1]);
     expect(new Set(texts.slice(1).flat())).toEqual(new Set(['meet at 4', 'meet at 5']));
     expect(broken).toEqual(['integrity']);
@@ -53,7 +53,7 @@ describe.each(runnableProtocols('broadcast'))('%s broadcast', (name) => {
     expect(failures).toEqual([]);
   });
 
-  test('an honest origin is accused of nothing', () => {
+  test('an origin that only replays messages is not accused', () => {
     const { texts, broken, evidence } = told(name, 'replay');
     expect(texts).toEqual(Array(4).fill(['meet at 5']));
     expect({ broken, evidence }).toEqual({ broken: [], evidence: [] });

@@ -10,24 +10,27 @@ import {
 } from '../core/index.js';
 import { type FinalKind, finalKinds } from './fault-kinds.js';
 
-/**
- * What a run may take away for good, and how far its clocks may go wrong, drawn before anything else happens. A run with
- * liars will have them counted here too, with an expectation of its own.
- */
+/** The permanent node losses and clock errors that a simulation may contain, sampled before it starts. */
 export type FaultBudget = {
-  /** How many nodes may be gone for good while the others must go on. */
+  /** Number of nodes that may be lost permanently while the rest must still make progress. */
   readonly tolerated: number;
-  /** Who goes, and how. Longer than `tolerated` in few runs, of which only safety is expected then. */
+  /**
+   * The nodes that are lost, and how. In a few runs there are more than `tolerated`, and only safety is
+   * checked.
+   */
   readonly gone: readonly { readonly node: NodeId; readonly how: FinalKind }[];
-  /** What the protocol assumes of clocks; null where that is nothing. */
+  /** The protocol's assumption about clocks, or null if it makes none. */
   readonly clockBound: ClockBound | null;
-  /** Whether clocks keep to it. In few runs they need not: stale reads are expected then. */
+  /**
+   * Whether clock faults stay within `clockBound`. In a few runs they do not, and stale reads are then
+   * expected.
+   */
   readonly keepsClocks: boolean;
 };
 
 /**
- * What a run has to show once its faults have ended: `progress`, or, with too few nodes left, safety alone, which is no
- * pass of the rule that a healed cluster goes on.
+ * What a run must show after its faults have ended: `progress`, or only safety if too few nodes remain. The
+ * latter does not count as passing the liveness check.
  */
 export type Expectation = 'progress' | 'too-few-nodes';
 
@@ -47,12 +50,12 @@ export function drawBudget(
   const count = isBeyond ? nextInt(random, tolerated + 1, nodes.length) : within;
   const victims = shuffled(random, nodes).slice(0, count);
   const gone = victims.map((node) => ({ node, how: pick(random, finalKinds) }));
-  // One expectation a run: what too few nodes do with clocks beyond their bound would be no test of either.
+  // Exceed at most one assumption per run. Exceeding both would test neither.
   const keepsClocks = isBeyond || !nextChance(seedRandom(seed, 'clock budget'), beyondClocksChance);
   return { tolerated, gone, clockBound, keepsClocks };
 }
 
-/** What is expected of a run in which so many nodes are gone for good. */
+/** Returns what is expected of a run that permanently loses `goneCount` nodes. */
 export function expectationOf({ tolerated }: FaultBudget, goneCount: number): Expectation {
   return goneCount > tolerated ? 'too-few-nodes' : 'progress';
 }

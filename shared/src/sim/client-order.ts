@@ -10,24 +10,25 @@ import {
 } from '../store/index.js';
 import { encodeValue } from '../wire/index.js';
 
-/** What a look finds from this index on. */
+/** The result that a read returns from log index `from` onwards. */
 type Found = { readonly from: Index; readonly result: Uint8Array };
-/** Answers why nobody should have been answered so; null where one may be. */
+/** Returns the reason why an answer is inconsistent, or null if it is allowed. */
 type Judge = (result: CommandResult, bytes: Uint8Array) => string | null;
 
 const emptyStore = createStore();
 
 /**
- * What clients see where any server answers reads: the answers of each fit the one order in which all was committed, and never go back in
- * it. So a client sees its own writes, and after a `sync` all that was committed when it asked for that.
+ * Checks sequential consistency in runs where any server answers reads. Each client's answers must match the
+ * commit order and never go backwards in it. A client therefore sees its own writes and, after a `sync`,
+ * everything committed before the `sync`.
  */
 export class ClientOrder {
   readonly #store = createStore();
   readonly #found = new Map<string, Found[]>();
-  /** The earliest place in the order that explains what each client was answered. */
+  /** For each client, the earliest log index that is consistent with its answers so far. */
   readonly #seen = new Map<NodeId, Index>();
 
-  /** Takes note of what is committed, wherever that is first. */
+  /** Records committed entries, from whichever node commits them first. */
   committed(entries: readonly { readonly index: Index; readonly command: Uint8Array | null }[]): void {
     for (const { index, command } of entries) {
       if (index !== this.#store.appliedIndex + 1) continue;
@@ -38,19 +39,25 @@ export class ClientOrder {
     }
   }
 
-  /** Only what had been answered when a client asked binds its answer. */
+  /**
+   * Registers a request and returns the check for its answer. Only answers that the client received before
+   * this request constrain it.
+   */
   asks(client: NodeId, command: Command): Judge {
     const seen = this.#seen.get(client) ?? 0;
     const committed = this.#store.appliedIndex;
     return (result, bytes) => {
       const shown = isLook(command) ? this.#shownBy(command, bytes, seen, committed) : indexOf(result);
-      if (shown === null) return `shows what was before entry ${seen}, which this client had seen`;
+      if (shown === null) return `shows the state before entry ${seen}, which this client had already seen`;
       this.#seen.set(client, Math.max(this.#seen.get(client) ?? 0, shown));
       return null;
     };
   }
 
-  /** The first index from which on a look finds this, and not before what had been seen; null for none. */
+  /**
+   * Returns the index from which the read gives this result, considering only states still current at or
+   * after `seen`. Returns null if there is none.
+   */
   #shownBy(look: Look, bytes: Uint8Array, seen: Index, committed: Index): Index | null {
     if (look.op === 'sync') return committed;
     const states = this.#states(look);
@@ -70,18 +77,18 @@ export class ClientOrder {
   }
 }
 
-/** Of a write that was done. */
+/** Returns the log index of a successful write, or 0. */
 function indexOf(result: CommandResult): Index {
   return result.ok && 'index' in result ? result.index : 0;
 }
 
-/** The path that an entry may have changed. */
+/** Returns the path that an entry may have changed. */
 function pathIn(entry: Uint8Array | null): string | null {
   const command = entry === null ? null : decodeLogCommand(entry);
   return command?.kind === 'command' ? (readOperation(command.operation)?.path ?? null) : null;
 }
 
-/** Whatever shows a change of this path: itself, and the lists above it. */
+/** Returns the reads that a change of this path can affect: its `get`, and the `list` of each ancestor. */
 function looksAt(path: string): readonly Look[] {
   const parts = path.split('/').slice(1);
   const above = parts.map((_, i) => `/${parts.slice(0, i).join('/')}`);

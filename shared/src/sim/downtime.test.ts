@@ -4,7 +4,7 @@ import { measureDowntime } from './downtime.js';
 const downtimes = (minMs: number, maxMs: number): readonly number[] =>
   [1, 2, 3, 4, 5].map((seed) => measureDowntime({ minMs, maxMs, messageMs: 2.5 }, seed));
 
-test('a leader that stops is replaced after half the shortest timeout at the earliest, and never where all timeouts are alike', () => {
+test('replaces a stopped leader after at least half the minimum timeout, and never if all timeouts are equal', () => {
   for (const downMs of downtimes(150, 300)) {
     expect(downMs).toBeGreaterThan(75);
     expect(downMs).toBeLessThan(1_000);

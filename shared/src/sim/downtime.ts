@@ -5,23 +5,24 @@ import { findSimulated } from './simulated.js';
 import { nodeIds, simulatedRun, World } from './world.js';
 
 export type Downtime = {
-  /** Election timeouts are drawn from here. */
+  /** The range from which election timeouts are sampled. */
   readonly minMs: number;
   readonly maxMs: number;
-  /** One way, in the mean. There and back is what the paper calls the broadcast time. */
+  /** Mean one-way message delay. A round trip is what the paper calls the broadcast time. */
   readonly messageMs: number;
 };
 
 const servers = 5;
-/** They start one after the other, or they would hardly ever elect their first leader where timeouts are alike. */
+/** Servers start staggered. Otherwise, with equal timeouts, they would rarely elect a first leader. */
 const startEveryMs = 20;
 const anotherTry = 1_000_000;
-/** Longer than this nobody waits for a leader. */
+/** Maximum time to wait for a leader. */
 const downtimeMaxMs = 10_000;
 
 /**
- * One trial of the Raft paper's Figure 16: a leader of five servers stops; answers for how long nobody leads, in ms. As there it stops at any moment
- * between two heartbeats, of which the shortest timeout holds two, and some servers lack its last entry: they can't be elected.
+ * Runs one trial of Figure 16 in the Raft paper: the leader of five servers stops, and the result is the time
+ * without a leader in ms. As in the paper, the leader stops at a random point in its heartbeat interval,
+ * which is half the minimum timeout, and some servers lack its last entry and cannot be elected.
  */
 export function measureDowntime(downtime: Downtime, seed: number): number {
   const world = openWorld(downtime, seed);
@@ -35,9 +36,9 @@ export function measureDowntime(downtime: Downtime, seed: number): number {
   }
   pass(downtimeMaxMs, () => world.leader !== null);
   const { leader } = world;
-  // Where timeouts are alike even the first leader may never be elected.
+  // With equal timeouts, even the first election may never succeed.
   if (leader === null) return measureDowntime(downtime, seed + anotherTry);
-  // Until its answer has come a server is sent nothing new but heartbeats.
+  // A server receives only heartbeats until its previous reply has arrived.
   const late = world.nodes.filter((node) => node !== leader).slice(majority(servers) - 1);
   const write = (value: number): void => {
     let isDone = false;
@@ -58,13 +59,13 @@ export function measureDowntime(downtime: Downtime, seed: number): number {
   return world.leader === leader ? downtimeMaxMs : world.scheduler.nowMs - beganMs;
 }
 
-/** As the paper describes it: without the dissertation's PreVote, and no leader steps down by itself. */
+/** Configures Raft as in the paper, without PreVote or CheckQuorum. */
 function openWorld({ minMs, maxMs, messageMs }: Downtime, seed: number): World {
   const protocol = findSimulated('raft');
-  if (protocol === null) throw new Error('there is no Raft');
+  if (protocol === null) throw new Error('Raft is not registered');
   const nodes = nodeIds(servers);
   const options = protocol.parseOptions({ preVote: false, checkQuorum: false, inflightMessagesMax: 1 });
-  // Shorter ones than a run on real disks may have.
+  // Bypass option parsing, because these timeouts are below the minimum for real disks.
   const timeouts = { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, heartbeatMs: minMs / 2 };
   return new World({
     protocol,

@@ -1,23 +1,23 @@
 import { ln, nextChance, nextFloat, power, type RandomState, seedRandom } from '../core/index.js';
 
-/** A number in [min, max), all alike. */
+/** Samples uniformly from [min, max). */
 export function between(random: RandomState, min: number, max: number): number {
   return min + nextFloat(random) * (max - min);
 }
 
-/** A number in [min, max), each order of magnitude alike; `min` is above 0. */
+/** Samples log-uniformly from [min, max). `min` must be positive. */
 export function acrossMagnitudes(random: RandomState, min: number, max: number): number {
   return min * power(max / min, nextFloat(random));
 }
 
-/** A time with the given mean, from nearly nothing to three times as long. */
+/** Samples an exponentially distributed time with the given mean, capped at three times the mean. */
 export function around(random: RandomState, meanMs: number): number {
   return Math.min(3 * meanMs, -ln(1 - nextFloat(random)) * meanMs);
 }
 
 /**
- * By what the chances of kinds of fault are multiplied in a seed. Half of the seeds are calm: where everything goes wrong at
- * once, little is done between two faults, and what takes several steps in a row to go wrong never does.
+ * Returns the factor by which a seed scales the probability of each fault kind. Half of the seeds are mild,
+ * because constant faults allow little progress and so hide bugs that take several steps to trigger.
  */
 export function drawHarshness(seed: number): number {
   return nextChance(seedRandom(seed, 'harshness'), 0.5) ? 0.25 : 1;

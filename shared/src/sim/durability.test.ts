@@ -23,7 +23,7 @@ const image = (values: DiskImage['values'], ...indexes: number[]): DiskImage => 
   snapshot: null,
 });
 
-/** What the watch says of the last of these steps; all before must be in order. */
+/** Returns the checker's complaint about the last step, after asserting that it accepts the earlier ones. */
 function verdict(...steps: readonly Step[]): string | null {
   const watch = new DurabilityWatch();
   const found = steps.map(([event, ...effects]) => watch.afterStep('node1', 'server', event, effects));
@@ -33,30 +33,30 @@ function verdict(...steps: readonly Step[]): string | null {
   return last?.why ?? null;
 }
 
-describe('the watch over durability', () => {
+describe('DurabilityChecker', () => {
   const written: Step[] = [[start(emptyDisk), set(1, 5), append(2, 1, 2)], [persisted(1)]];
 
-  test('takes any beginning of the writes under way, behind what was reported', () => {
+  test('accepts the acknowledged writes plus any prefix of the pending ones', () => {
     expect(verdict(...written, [start(image({ term: 5 }))])).toBeNull();
     expect(verdict(...written, [start(image({ term: 5 }, 1, 2))])).toBeNull();
   });
 
-  test('says what was lost of what was reported', () => {
+  test('reports the loss of an acknowledged write', () => {
     expect(verdict(...written, [start(emptyDisk)])).toBe(
       'the disk of its server holds 0 values, no entries and no snapshot, ' +
-        'where 1 values, no entries and no snapshot was durable and 1 writes were under way',
+        'but 1 values, no entries and no snapshot was durable and 1 writes were pending',
     );
     expect(verdict(...written, [persisted(2)], [start(image({ term: 5 }))])).toContain('entries 1 to 2');
   });
 
-  test('takes no half of a write, nothing that was never written, and no other value', () => {
+  test('rejects a partial write, unwritten data and a changed value', () => {
     expect(verdict(...written, [start(image({ term: 5 }, 1))])).not.toBeNull();
     expect(verdict(...written, [start(image({ term: 5 }, 1, 2, 3))])).not.toBeNull();
     expect(verdict(...written, [start(image({ term: 6 }))])).not.toBeNull();
     expect(verdict(...written, [start(image({ term: 5, vote: 1 }))])).not.toBeNull();
   });
 
-  test('follows cuts at both ends of the log', () => {
+  test('tracks truncation and compaction of the log', () => {
     const cut: Effect<unknown> = {
       type: 'persist',
       write: 3,
@@ -70,7 +70,7 @@ describe('the watch over durability', () => {
     expect(verdict(...steps, [start(image({}, 1, 2, 3, 4, 5))])).not.toBeNull();
   });
 
-  test('knows snapshots, taken and installed, by their reports', () => {
+  test('tracks taken and rejected snapshots through their completion events', () => {
     const snapshot = { index: 2, meta: { term: 1 } };
     const take: Effect<unknown> = {
       type: 'takeSnapshot',
@@ -92,7 +92,7 @@ describe('the watch over durability', () => {
     expect(verdict(...rejected, [start({ ...emptyDisk, snapshot: { index: 9, meta: {} } })])).not.toBeNull();
   });
 
-  test('goes on from what was found, and keeps instances and nodes apart', () => {
+  test('treats recovered contents as durable and tracks each instance and node separately', () => {
     const restarted: Step[] = [...written, [start(image({ term: 5 }, 1, 2))]];
     expect(verdict(...restarted, [tick], [start(image({ term: 5 }))])).not.toBeNull();
     const watch = new DurabilityWatch();

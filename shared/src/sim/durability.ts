@@ -10,7 +10,9 @@ import {
 } from '../core/index.js';
 import { encodeCanonical } from '../wire/index.js';
 
-/** A write that has been asked for and not been reported as durable; `id` is what its report goes by. */
+/**
+ * A write that has been issued but not yet acknowledged as durable. `id` matches it to its acknowledgement.
+ */
 type PendingWrite = {
   readonly id: string;
   readonly ops: readonly DiskOp[];
@@ -18,13 +20,15 @@ type PendingWrite = {
 };
 
 /**
- * Holds every disk to its word: what was reported as durable is there when the node starts again, and besides it at most a
- * beginning of the writes that were under way, each of them whole.
+ * Checks durability on every restart. The disk must contain all acknowledged writes, plus at most a prefix of
+ * the pending writes, each of them complete.
  */
 export class DurabilityWatch {
   readonly #disks = new Map<string, WatchedDisk>();
 
-  /** After each step of any instance. Answers what a disk has lost or made up, or null. */
+  /**
+   * Called after each step of any instance. Returns a violation if a disk has lost or invented data, or null.
+   */
   afterStep(
     node: NodeId,
     instance: string,
@@ -41,14 +45,14 @@ export class DurabilityWatch {
   }
 }
 
-/** What one instance's disk must hold, and what may be there besides. */
+/** Models what one instance's disk must contain, and what it may contain in addition. */
 class WatchedDisk {
   #values = new Map<string, unknown>();
   #log: { readonly index: Index; readonly value: unknown }[] = [];
   #snapshot: PendingWrite['snapshot'] = null;
   readonly #pending: PendingWrite[] = [];
 
-  /** Goes on with what was found; answers why that can't be, or null. */
+  /** Adopts the contents found on restart. Returns the reason why they are impossible, or null. */
   restart(found: DiskImage): string | null {
     const pending = this.#pending.splice(0);
     const promised = this.#text();
@@ -62,7 +66,7 @@ class WatchedDisk {
     this.#log = [...found.log];
     this.#snapshot = found.snapshot;
     if (holds) return null;
-    return `holds ${this.#text()}, where ${promised} was durable and ${pending.length} writes were under way`;
+    return `holds ${this.#text()}, but ${promised} was durable and ${pending.length} writes were pending`;
   }
 
   note(event: ProcessEvent<unknown>): void {
@@ -70,7 +74,7 @@ class WatchedDisk {
     else if (event.type === 'snapshotTaken' || event.type === 'snapshotInstalled') {
       this.#settle(`${event.type} ${event.index}`);
     } else if (event.type === 'snapshotRejected') {
-      // Rejected within the step that asked for it, before anything is written.
+      // The snapshot was rejected in the step that requested its installation, so nothing was written.
       const at = this.#pending.findLastIndex(({ id }) => id.startsWith('snapshotInstalled'));
       if (at >= 0) this.#pending.splice(at, 1);
     }
@@ -86,7 +90,7 @@ class WatchedDisk {
     }
   }
 
-  /** A disk reports in the order in which it was asked: with one write all before it are durable. */
+  /** Writes complete in order, so acknowledging one makes all earlier ones durable. */
   #settle(id: string): void {
     const last = this.#pending.findIndex((write) => write.id === id);
     for (const write of this.#pending.splice(0, last + 1)) this.#apply(write);

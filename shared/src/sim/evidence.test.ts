@@ -20,33 +20,33 @@ function run(
   return runSeed({ protocol, nodes, seed, steps: 1_500, faults: new Set(faultKinds), liars });
 }
 
-/** So many, and three times as many in the full run. */
+/** Returns `count` seeds, or three times as many in a full run. */
 const seeds = (count: number): number[] =>
   Array.from({ length: process.env['QUORATE_FULL'] === '1' ? 3 * count : count }, (_, i) => i + 1);
 
-describe('a liar of PBFT that contradicts itself', () => {
-  it.each<Strategy>(['equivocating', 'corrupt-digest', 'targeted'])('is proved to lie: %s', (strategy) => {
+describe('an equivocating PBFT replica', () => {
+  it.each<Strategy>(['equivocating', 'corrupt-digest', 'targeted'])('is proven Byzantine with the strategy %s', (strategy) => {
     const reports = seeds(4).map((seed) => run(pbft, seed, 4, strategy));
     const proven = reports.filter((report) => report.proven.includes('node1'));
-    // It may be gone, or never be primary, in some.
+    // In some seeds it is lost, or never becomes primary.
     expect(proven.length).toBeGreaterThanOrEqual(0.75 * reports.length);
     expect(reports.map(({ rule }) => rule)).not.toContain('false-evidence');
   });
 });
 
-describe('a liar of PBFT that says one thing to all, or nothing', () => {
-  it.each<Strategy>(['silent', 'delaying', 'lie-to-clients'])('is proved to do nothing: %s', (strategy) => {
+describe('a Byzantine PBFT replica that does not equivocate', () => {
+  it.each<Strategy>(['silent', 'delaying', 'lie-to-clients'])('yields no evidence with the strategy %s', (strategy) => {
     expect(seeds(2).flatMap((seed) => run(pbft, seed, 4, strategy).proven)).toEqual([]);
   });
 });
 
-describe('an honest replica', () => {
-  it('is proved to lie by nobody, whatever its crashes and others’ lies', () => {
+describe('a correct replica', () => {
+  it('is never accused, despite its own crashes and Byzantine peers', () => {
     const reports = seeds(6).map((seed) => run(pbft, seed, seed % 3 === 0 ? 7 : 4, 'random'));
     expect(reports.flatMap(({ proven }) => proven).filter((node) => node !== 'node1')).toEqual([]);
   });
 
-  it('that were, would be a rule that fell', () => {
+  it('causes a false-evidence violation if it is accused', () => {
     const careless: AnyProtocol = {
       ...pbft,
       signed: {
@@ -62,7 +62,9 @@ describe('an honest replica', () => {
   });
 });
 
-/** The protocol, whose servers are listened to and not judged: who has said two things where it may say one. */
+/**
+ * Replaces the protocol's checker with one that records senders that make conflicting claims for one slot.
+ */
 function listeningTo(protocol: AnyProtocol, contradictions: string[]): AnyProtocol {
   const heard = new Map<string, string>();
   const listen = (node: NodeId, from: NodeId, message: unknown): void => {
@@ -84,7 +86,7 @@ function listeningTo(protocol: AnyProtocol, contradictions: string[]): AnyProtoc
   return { ...protocol, rules: { ...protocol.rules, createChecker } };
 }
 
-describe('where nothing is signed, an honest server', () => {
+describe('unsigned claims', () => {
   it.each([
     ['raft', 'node1'],
     ['zab', 'node3'],
@@ -92,7 +94,7 @@ describe('where nothing is signed, an honest server', () => {
     ['best-effort', 'node1'],
     ['reliable', 'node1'],
     ['gossip', 'node1'],
-  ])('of %s says nothing to one that it may not say to another, whatever its crashes', (name, liar) => {
+  ])('in %s, conflict only if their sender equivocates, regardless of crashes', (name, liar) => {
     const protocol = findProtocol(name);
     if (protocol === null) throw new Error(`there is no ${name}`);
     const contradictions: string[] = [];

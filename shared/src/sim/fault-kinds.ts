@@ -1,6 +1,6 @@
-/** Faults that go on in the background, each message or write by chance. */
+/** Fault kinds that affect each message or write with some probability. */
 export const backgroundKinds = ['loss', 'delay', 'duplication', 'reordering', 'slow-disk', 'torn'] as const;
-/** Faults that are actions of the nemesis, at moments of their own. */
+/** Fault kinds that the nemesis injects at scheduled times. */
 export const actionKinds = [
   'partitions',
   'leader-cuts',
@@ -17,11 +17,11 @@ export const actionKinds = [
   'controls',
   'lulls',
 ] as const;
-/** Faults that nothing heals: the nodes they hit are gone for good, and counted in the fault budget. */
+/** Fault kinds that remove a node permanently and count against the fault budget. */
 export const finalKinds = ['lost-disks', 'left-down'] as const;
-/** Nodes that lie, from the start to the end. */
+/** Fault kinds that make nodes Byzantine for the whole run. */
 export const liarKinds = ['liars'] as const;
-/** Tabs without a vote whose users and frames mean harm, for as long as there are faults. */
+/** Fault kinds in which a non-voting tab sends malicious commands and frames until the faults end. */
 export const clientKinds = ['hostile-clients'] as const;
 export const faultKinds = [
   ...backgroundKinds,

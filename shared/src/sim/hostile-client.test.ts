@@ -15,7 +15,7 @@ function known(name: string): AnyProtocol {
   return protocol;
 }
 
-/** Whether an entry holds what no client of ours puts there. */
+/** Returns whether a log entry holds something that no correct client submits. */
 function isOdd(command: Uint8Array | null): boolean {
   try {
     return command !== null && decodeLogCommand(command) === null;
@@ -24,7 +24,7 @@ function isOdd(command: Uint8Array | null): boolean {
   }
 }
 
-/** Four nodes that a hostile client has had to itself for some seconds. */
+/** Runs four nodes under attack from a hostile client for a few seconds. */
 function attacked(protocol: AnyProtocol, seed: number): World {
   const nodes = nodeIds(4);
   const world = new World({
@@ -44,7 +44,7 @@ function attacked(protocol: AnyProtocol, seed: number): World {
   return world;
 }
 
-test.each(runnableProtocols('log'))('%s: a hostile tab gets into the log what is no command', (name) => {
+test.each(runnableProtocols('log'))('%s: survives a hostile client that gets malformed entries committed', (name) => {
   let odd = 0;
   const watched = withProcess(known(name), 'server', (server) => ({
     step: (state, event) => {
@@ -58,26 +58,26 @@ test.each(runnableProtocols('log'))('%s: a hostile tab gets into the log what is
   expect(odd).toBeGreaterThan(0);
 });
 
-test('a node that ends by what a hostile tab sends breaks a rule', () => {
+test('reports a violation if hostile input crashes a node', () => {
   const fragile = withProcess(known('raft'), 'server', (server) => ({
     step: (state, event) => {
       const effects = server.step(state, event);
       const ends = effects.some(
         (effect) => effect.type === 'commit' && effect.entries.some(({ command }) => isOdd(command)),
       );
-      if (ends) throw new Error('nobody thought of that');
+      if (ends) throw new Error('unhandled input');
       return effects;
     },
   }));
   expect([1, 2, 3, 4, 5, 6].map((seed) => attacked(fragile, seed).fall?.rule)).toContain('own-code');
 });
 
-test.each(['raft', 'gossip', 'paxos'])('%s: equal seeds have equal hostile clients', (name) => {
+test.each(['raft', 'gossip', 'paxos'])('%s: runs the hostile client deterministically for a seed', (name) => {
   const hash = (): string => attacked(known(name), 5).hash.digest();
   expect(hash()).toBe(hash());
 });
 
-test('asks nothing in the name of another, whose own question would have its answer', () => {
+test('does not forge a request id that the impersonated client also uses', () => {
   const seed = { protocol: known('pbft'), nodes: 5, seed: 495, steps: 1_500, untilMs: 1_558 };
   const faults = new Set(['loss', 'hostile-clients'] as const);
   expect(runSeed({ ...seed, faults, actions: new Set(), images: true }).verdict).toBe('clean');

@@ -17,24 +17,24 @@ import type { VirtualNode } from './node.js';
 import { simulatedRun, type World } from './world.js';
 
 const guestId: NodeId = 'guest';
-/** The newest of its own frames, which are changed. */
+/** Number of its own recent frames that it keeps as input for mutation. */
 const corpusMax = 30;
 const commandBytesMax = 64 * 1024;
-/** No honest client has asked so often. */
+/** Higher than any request id that a correct client reaches. */
 const unusedRequests = 1_000_000;
 
 type Message = Extract<Frame, { kind: 'message' }>;
 
 /**
- * A tab without a vote that means harm. Its users ask for anything, as those at other tabs may; what its client sends is changed, and signed
- * anew; and it sends bytes that are no message, and snapshots that nobody asked for, some of them in a voter's name. Under a
- * consensus protocol it also poses as a server (`Impostor`).
+ * Simulates a malicious non-voting tab. It submits arbitrary operations, mutates and re-signs its client's
+ * messages, and sends garbage and unsolicited snapshots, some in a voter's name. Under a consensus protocol
+ * it also poses as a server (`Impostor`).
  */
 export class HostileClient {
   readonly #world: World;
   readonly #protocol: AnyProtocol;
   readonly #random: RandomState;
-  /** Null where every node that takes part is a server. */
+  /** Null if the protocol has no clients, so that every participant is a server. */
   readonly #guest: VirtualNode | null;
   readonly #corpus: Uint8Array[] = [encodeValue(['no frame yet'])];
   readonly #said: Message[] = [];
@@ -79,7 +79,7 @@ export class HostileClient {
         return this.#announce(to);
       default: {
         const asked = this.#guest !== null && nextChance(this.#random, 0.7) ? this.#guest : to;
-        // A broadcast hands on whatever its users give it, so that there is nothing to attack.
+        // A broadcast protocol treats payloads as opaque, so there is nothing to attack.
         if (this.#protocol.kind !== 'log') return;
         if (this.#protocol.voters.canChange && nextChance(this.#random, 0.2)) return this.#takeOver();
         const kind = nextChance(this.#random, 0.7) ? 'propose' : 'read';
@@ -88,7 +88,10 @@ export class HostileClient {
     }
   }
 
-  /** Asks for what only an administrator may have: a run of one voter, or another leader. */
+  /**
+   * Makes a request that only an administrator may make: a single-voter configuration, or a leadership
+   * transfer.
+   */
   #takeOver(): void {
     const { id } = pick(this.#random, this.#world.nodes);
     const action = pick(this.#random, [
@@ -98,7 +101,10 @@ export class HostileClient {
     this.#guest?.control(action, simulatedRun, () => undefined);
   }
 
-  /** In its own name alone: what it announces with a snapshot is a message, and links prove whose it is. */
+  /**
+   * Sends a snapshot under its own id only. The announcement is a valid message, and links authenticate the
+   * senders of those.
+   */
   #announce(node: VirtualNode): void {
     const frame = this.#snapshot();
     if (frame !== null) node.receive(guestId, frame);
@@ -109,7 +115,7 @@ export class HostileClient {
     if (frame !== null) node.receive(from, frame);
   }
 
-  /** Its own client's frame, or a changed one in its place. */
+  /** Sends its client's frame, or a mutated one instead. */
   #send(to: NodeId, frame: Uint8Array): void {
     const { network } = this.#world;
     this.#corpus.push(frame);
@@ -122,7 +128,7 @@ export class HostileClient {
     network.send(guestId, to, isChanged ? encodeFrame(this.#changed(message)) : frame);
   }
 
-  /** Another message that can be read, where a few tries find one. */
+  /** Returns a mutated message that still parses, or the original if five attempts find none. */
   #changed(message: Message): Message {
     for (let tries = 0; tries < 5; tries++) {
       const as = nextChance(this.#random, 0.2) ? pick(this.#random, this.#world.nodes).id : guestId;
@@ -136,8 +142,9 @@ export class HostileClient {
   }
 
   /**
-   * The same with other bytes wherever there are some: what a client says holds commands, and no other data. In another's name it asks under a number
-   * that this one has not come to: the answer goes there, and where nobody signs nobody could tell.
+   * Replaces every byte array, which in a client's message is always a command. When posing as another node,
+   * it uses a request id that the victim has not reached, because without signatures the victim could mistake
+   * the answer for its own.
    */
   #withOtherCommands(value: unknown, as: NodeId): unknown {
     if (value instanceof Uint8Array) {
@@ -158,7 +165,7 @@ export class HostileClient {
     );
   }
 
-  /** Null where it happens to be a message. */
+  /** Returns fuzzed bytes, or null if they happen to be a valid message. */
   #garbage(): Uint8Array | null {
     const bytes = fuzzBytes(this.#random, this.#corpus, 1);
     try {
@@ -170,7 +177,7 @@ export class HostileClient {
     }
   }
 
-  /** A whole snapshot of few bytes, announced by what announces none. */
+  /** Returns a tiny complete snapshot whose announcement is an ordinary client message. */
   #snapshot(): Uint8Array | null {
     const said = this.#said.filter(({ to }) => to === 'server');
     if (said.length === 0) return null;
@@ -198,7 +205,7 @@ export class HostileClient {
   }
 }
 
-/** What no store expects, and what it does, all of it about paths that nobody else uses. */
+/** Returns a valid or malformed store operation that writes only to paths that other clients do not use. */
 function hostileOperation(random: RandomState): Uint8Array {
   const path = pick(random, [
     '/chat/guest',
@@ -220,7 +227,7 @@ function hostileOperation(random: RandomState): Uint8Array {
     encodeValue({ op: 'delete', path }),
     encodeValue({ op: 'create', path, value, ephemeral: true, sequential: true }),
     encodeValue({ op: 'watch', path: '/watched/1', of: 'value' }),
-    // Only a server may say so.
+    // Only a server may submit this.
     encodeClaim({ session: nextInt(random, 1, 20), lastUse: nextInt(random, 1, 200) }),
   ];
   const kind = nextInt(random, 0, 9);
@@ -229,20 +236,23 @@ function hostileOperation(random: RandomState): Uint8Array {
   return mutateBytes(random, pick(random, operations), pick(random, operations));
 }
 
-/** The session of a node's client, as anybody can read it off the log; null for none. */
+/** Returns the session id of a node's client, which any node could read from the log, or null. */
 function sessionOf({ host }: VirtualNode): number | null {
   const session = host?.run(simulatedRun)?.instance(clientInstance)?.observe().detail['session'];
   return typeof session === 'number' ? session : null;
 }
 
-/** In the place of a log's command: in another client's session, too, whose numbers it would use up. */
+/**
+ * Returns a malicious replacement for a log command, possibly in another client's session to use up its
+ * sequence numbers.
+ */
 function otherCommand(
   random: RandomState,
   command: Uint8Array,
   client: NodeId,
   session: number | null,
 ): Uint8Array {
-  // Often in another's session, which must not heed it.
+  // Often use another client's session, which must ignore the command.
   if (nextChance(random, 0.3)) return inAnotherSession(random, command, client, session);
   return pick(random, [
     () => encodePlain(pick(random, ['/chat/', '', '/'])),
@@ -260,7 +270,7 @@ function inAnotherSession(
 ): Uint8Array {
   const read = decodeLogCommand(command);
   if (read?.kind !== 'command' || session === null) return command;
-  // The last one uses up all its numbers.
+  // The last value would use up all of the session's sequence numbers.
   const sequence = pick(random, [1, 2, 2 ** 50]);
   return encodeEnvelope({ ...read, client, session, sequence, firstUnanswered: sequence });
 }

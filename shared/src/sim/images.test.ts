@@ -5,15 +5,15 @@ import { findProtocol } from '../registry.js';
 import { faultKinds } from './fault-kinds.js';
 import { runSeed } from './run-seed.js';
 
-/** More of them, and longer: `npm run sim -- --images`. */
+/** For more and longer runs, use `npm run sim -- --images`. */
 const seeds = process.env['QUORATE_FULL'] === '1' ? 12 : 4;
 const steps = 300;
-/** Lulls take most of a short seed's time, and do nothing to a host that other faults don't. */
+/** Stable periods take most of a short run's time and exercise nothing extra in a runtime. */
 const faults = new Set(faultKinds.filter((kind) => kind !== 'lulls'));
 
-describe('hosts that go on from images in the middle of a run', () => {
+describe('runtimes restored from checkpoints mid-run', () => {
   it.each(runnableProtocols())(
-    'do and tell what the others would have: %s',
+    'behave and trace exactly like the originals: %s',
     (name) => {
       const protocol = findProtocol(name);
       if (protocol === null) throw new Error(`there is no ${name}`);
@@ -23,7 +23,7 @@ describe('hosts that go on from images in the middle of a run', () => {
         expect([seed, report.rule, report.why]).toEqual([seed, null, '']);
         images += report.images;
       }
-      // Some nodes are down then, or their disks take longer than the pause.
+      // Some nodes are down at that time, or their disks take longer than the pause.
       expect(images).toBeGreaterThan(seeds);
     },
     300_000,

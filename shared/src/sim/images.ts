@@ -2,17 +2,19 @@ import { nextInt, pick, type RandomState, seedRandom } from '../core/index.js';
 import { acrossMagnitudes } from './draw.js';
 import type { World } from './world.js';
 
-/** When in a run images are taken: after so many steps or so much time, whichever comes first. */
+/** The range of times at which checkpoints are taken, unless a random step limit is reached first. */
 const fromMs = 5;
 const untilMs = 20_000;
-/** How long the labs stand still before, ms: some disks and links need longer until they have answered. */
+/**
+ * Possible lengths of the pause before a checkpoint, in ms. Some disks and links need longer to become idle.
+ */
 const pausesMs = [20, 100, 1_500] as const;
-/** Images are taken so long before the labs go on, ms. */
+/** Checkpoints are taken this long before the pause ends, in ms. */
 const beforeEndMs = 0.5;
 
 /**
- * Lets a world run to some moment, has all labs stand still, and takes an image of each host that is quiet then. Where `takesUp`, others go on from
- * these in their places. Answers with how many images there were.
+ * Runs the simulation to a random point, pauses all nodes, and takes a checkpoint of each idle runtime. If
+ * `shouldRestore` is set, replaces those runtimes with restored ones. Returns the number of checkpoints.
  */
 export function takeImages(world: World, seed: number, stepsMax: number, takesUp: boolean): number {
   const random: RandomState = seedRandom(seed, 'images');
@@ -28,12 +30,15 @@ export function takeImages(world: World, seed: number, stepsMax: number, takesUp
     if (takesUp) node.takeUp(image);
   }
   world.hash.add(`images ${world.scheduler.nowMs} ${count}`);
-  // Their disks are open by then.
+  // The restored runtimes have opened their disks by then.
   runTo(world, endMs - beforeEndMs / 2);
   return count;
 }
 
-/** To this very moment, whatever is due before it: a disk that is opened anew must not make one world's time another's. */
+/**
+ * Runs to exactly this time, so that reopening a disk cannot shift the time relative to a simulation that
+ * does not restore.
+ */
 function runTo(world: World, atMs: number): void {
   world.scheduler.schedule(atMs - world.scheduler.nowMs, () => undefined);
   world.run(atMs, Number.POSITIVE_INFINITY);

@@ -32,11 +32,11 @@ function run(nodes: number, seed: number, liars: Liars, isCalm = true): SeedRepo
   return runSeed({ protocol, nodes, seed, steps, faults: new Set(isCalm ? [] : harmless), liars });
 }
 
-describe('with f liars', () => {
+describe('PBFT with f Byzantine nodes', () => {
   test.each(strategies)(
-    'who are %s no rule falls, what clients saw is linearizable, and the others go on',
+    'stays safe, linearizable and live under the strategy %s',
     (strategy) => {
-      // The primary of the first view lies, and somebody who is none.
+      // Try both the primary of the first view and a backup.
       for (const liar of ['node1', 'node3']) {
         const { verdict, why, acknowledged } = run(4, 1, liarsOf(strategy, liar));
         expect({ verdict, why }).toEqual({ verdict: 'clean', why: '' });
@@ -45,42 +45,42 @@ describe('with f liars', () => {
     },
   );
 
-  test('one of whom lies in several ways at once', () => {
+  test('tolerates a node that combines several strategies', () => {
     const strategies = ['equivocating', 'vote-for-all', 'replay', 'delaying'] as const;
     const liars = new Map([['node1', { strategies, plan: 3, club: ['node1'] }]]);
     const { verdict, why } = run(4, 1, liars);
     expect({ verdict, why }).toEqual({ verdict: 'clean', why: '' });
   });
 
-  test('of seven, two of whom collude, under every other fault as well', () => {
+  test('tolerates two colluding nodes out of seven together with other faults', () => {
     for (const seed of [1, 2]) {
       const { verdict, why } = run(7, seed, liarsOf('colluding', 'node1', 'node4'), false);
       expect({ verdict, why }).toEqual({ verdict: 'clean', why: '' });
     }
   });
 
-  test('a run is repeated to the letter', () => {
+  test('is deterministic for a seed', () => {
     const hash = (): string => run(4, 9, liarsOf('random', 'node2'), false).hash;
     expect(hash()).toBe(hash());
   });
 });
 
-describe('with f + 1 liars who collude', () => {
-  test('honest replicas are led to disagree, which is told as expected, with the rule that fell', () => {
+describe('PBFT with f + 1 colluding nodes', () => {
+  test('reports disagreement between correct replicas as an expected violation', () => {
     const { verdict, rule, fall } = run(4, 1, liarsOf('colluding', 'node1', 'node2'));
     expect(verdict).toBe('too-many-liars');
     expect(['one-prepared', 'committed-survives', 'agreement']).toContain(rule);
     expect(['node3', 'node4']).toContain(fall?.node);
   });
 
-  test('they bring about a view whose primary is theirs, where the first is honest', () => {
+  test('is violated in a later view if the first primary is correct', () => {
     const { rule, why } = run(4, 1, liarsOf('colluding', 'node2', 'node3'));
     expect(rule).toBe('one-prepared');
     expect(why).toMatch(/in view [1-9]/);
   });
 });
 
-describe('with f + 1 liars who collude, drawn by the seed', () => {
+describe('PBFT with f + 1 colluding nodes sampled from the seed', () => {
   const isFull = process.env['QUORATE_FULL'] === '1';
 
   test.each(
@@ -95,7 +95,7 @@ describe('with f + 1 liars who collude, drawn by the seed', () => {
           [7, 3],
         ],
   )(
-    'two honest ones of %i execute different things in nine of ten seeds, which is no violation',
+    'makes correct replicas of a %i-node cluster diverge in nine of ten seeds, as expected',
     (nodes, count) => {
       const reports = Array.from({ length: count }, (_, i) =>
         runSeed({ protocol: found, nodes, seed: i + 1, steps: 4_000, faults: new Set(), liars: 'beyond' }),
@@ -112,20 +112,20 @@ describe('with f + 1 liars who collude, drawn by the seed', () => {
     },
   );
 
-  test('is nothing that can be asked of a protocol which knows no lies', () => {
+  test('throws for a protocol without a message mutator', () => {
     const options = { protocol: detectorAlone, nodes: 4, seed: 1, steps, faults: new Set(faultKinds) };
-    expect(() => runSeed({ ...options, liars: 'beyond' })).toThrow('nobody can lie here');
+    expect(() => runSeed({ ...options, liars: 'beyond' })).toThrow('does not support Byzantine nodes');
   });
 });
 
-describe('a protocol that bears no liar', () => {
+describe('a protocol without Byzantine fault tolerance', () => {
   const seeds = [1, 2, 3, 4, 5, 6];
 
   test.each([
     ['raft', 'equivocating', 'node1'],
     ['raft', 'lie-to-clients', 'node1'],
     ['raft', 'corrupt-digest', 'node1'],
-    // Of equal histories the one with the highest id is elected.
+    // Among equal histories, ZAB elects the highest id.
     ['zab', 'equivocating', 'node3'],
     ['zab', 'lie-to-clients', 'node3'],
     ['zab', 'corrupt-digest', 'node3'],
@@ -136,7 +136,7 @@ describe('a protocol that bears no liar', () => {
     ['gossip', 'equivocating', 'node1'],
     ['gossip', 'forge-votes', 'node1'],
   ] as const)(
-    '%s: one who is %s is enough for a rule to fall, and it is told as expected',
+    '%s: one %s node causes a violation, which is reported as expected',
     (name, strategy, liar) => {
       const hasFallen = seeds.some((seed) => {
         const liars = liarsOf(strategy, liar);
@@ -148,14 +148,14 @@ describe('a protocol that bears no liar', () => {
     },
   );
 
-  test('an acceptor of Paxos that grants whatever it is asked has two values chosen', () => {
+  test('a Paxos acceptor that grants every request lets two values be chosen', () => {
     const liars = liarsOf('vote-for-all', 'node2');
     const report = runSeed({ protocol: known('paxos'), nodes: 3, seed: 71, steps, faults: new Set(), liars });
     expect(report).toMatchObject({ verdict: 'too-many-liars', rule: 'one-value-chosen' });
   });
 
   test.each(runnableProtocols().filter((name) => known(name).bears.liars === undefined))(
-    '%s: no seed draws one',
+    '%s: samples no Byzantine nodes',
     (name) => {
       for (const seed of seeds) {
         const faults = new Set(faultKinds);

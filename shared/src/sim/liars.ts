@@ -11,20 +11,21 @@ import {
 import { type LiarSpec, type Strategy, strategiesIn } from '../faults/index.js';
 import type { FaultBudget } from './budget.js';
 
-/** Who lies in a run, and how. */
+/** The Byzantine nodes of a run and their behaviour. */
 export type Liars = ReadonlyMap<NodeId, LiarSpec>;
 export const nobodyLies: Liars = new Map();
 
-/** In so many seeds one more lies than the protocol bears, all of them together. */
+/** Fraction of seeds with one more Byzantine node than the protocol tolerates, all colluding. */
 const beyondChance = 0.02;
-/** Of the others one in two has no liar at all. */
+/** Fraction of the remaining seeds that have any Byzantine node. */
 const liarsChance = 0.5;
-/** In so many liars two strategies compose. */
+/** Fraction of Byzantine nodes that combine two strategies. */
 const secondLieChance = 0.25;
 
 /**
- * Draws who lies, from the start to the end, the healed world included: with those who go for good no more than the protocol bears.
- * Several share a plan, which matters where they collude. In few seeds they are one more, of which nothing is expected.
+ * Samples the nodes that are Byzantine for the whole run, including after healing. Together with permanently
+ * lost nodes they stay within the protocol's fault model, except in a few seeds that have one more and
+ * guarantee nothing. They share one plan, which matters when they collude.
  */
 export function drawLiars(
   seed: number,
@@ -51,7 +52,10 @@ export function drawLiars(
   return new Map(club.map((node, i) => [node, { strategies: [...new Set(both[i])], plan, club }] as const));
 }
 
-/** One more than the protocol bears at its best, f + 1, all of whom collude: those who stay, as far as there are enough. */
+/**
+ * Samples f + 1 colluding nodes, one more than the protocol tolerates with default options. Prefers nodes
+ * that are not lost permanently.
+ */
 export function drawLiarsBeyond(
   seed: number,
   { bears, parseOptions }: AnyProtocol,
@@ -67,7 +71,10 @@ export function drawLiarsBeyond(
   return new Map(club.map((node) => [node, { strategies: ['colluding'], plan, club }] as const));
 }
 
-/** Whether more lie, or are gone, than the protocol bears: then rules may fall, and that they did is no fault of its. */
+/**
+ * Returns whether Byzantine and lost nodes together exceed the protocol's fault model, in which case
+ * violations are not bugs.
+ */
 export function isBeyondLiars(
   { bears }: AnyProtocol,
   options: unknown,

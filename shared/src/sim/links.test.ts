@@ -3,7 +3,7 @@ import { seedRandom } from '../core/index.js';
 import { VirtualLinks } from './links.js';
 import { Scheduler } from './scheduler.js';
 
-/** Three ends and what each was told, and cuts as `from>to`. */
+/** Creates three link ends and records their notifications. Cuts are written `from>to`. */
 function world() {
   const scheduler = new Scheduler();
   const cuts = new Set<string>();
@@ -19,7 +19,7 @@ function world() {
     for (const end of ends) if (end.id === id) end.up = up;
     links.update();
   };
-  /** What was told since the last time, once all notices have come. */
+  /** Runs until all notifications have arrived and returns those since the last call. */
   const settle = (): string[] => {
     while (scheduler.runNext(Number.POSITIVE_INFINITY));
     return told.splice(0);
@@ -29,14 +29,14 @@ function world() {
   return { links, cuts, crash, settle, news, told };
 }
 
-describe('the links of a simulated world', () => {
-  test('come up at both ends, and not at once', () => {
+describe('VirtualLinks', () => {
+  test('notifies both ends, after a delay, when a link comes up', () => {
     const { told, news } = world();
     expect(told).toEqual([]);
     expect(news()).toEqual(['a: b up', 'a: c up', 'b: a up', 'b: c up', 'c: a up', 'c: b up']);
   });
 
-  test('end with a node, and come back with it', () => {
+  test("takes a node's links down when it crashes and up when it restarts", () => {
     const { crash, news } = world();
     news();
     crash('a', false);
@@ -45,7 +45,7 @@ describe('the links of a simulated world', () => {
     expect(news()).toEqual(['a: b up', 'a: c up', 'b: a up', 'c: a up']);
   });
 
-  test('end when both directions are cut, and stay when one is', () => {
+  test('takes a link down only when both directions are cut', () => {
     const { links, cuts, news } = world();
     news();
     cuts.add('a>b');
@@ -59,7 +59,7 @@ describe('the links of a simulated world', () => {
     expect(news()).toEqual(['a: b up', 'b: a up']);
   });
 
-  test('tell an end what happened in its order, however quickly it was over', () => {
+  test('delivers notifications in order even for rapid changes', () => {
     const { crash, news, settle } = world();
     news();
     for (const up of [false, true, false, true, false]) crash('a', up);

@@ -1,19 +1,19 @@
 import { type NodeId, nextFloat, type RandomState } from '../core/index.js';
 import type { Scheduler } from './scheduler.js';
 
-/** What a link needs to know of a node, and tells it. */
+/** A node as seen by its links: its id, whether it is up, and a callback for link changes. */
 export type LinkEnd = {
   readonly id: NodeId;
   readonly up: boolean;
   readonly link: (peer: NodeId, up: boolean) => void;
 };
 
-/** How long it takes at most until an end notices that its link has ended or come up, ms. */
+/** Maximum delay before a node notices that a link has gone up or down, in ms. */
 const noticeMaxMs = 60;
 
 /**
- * Which nodes have a link: those that are both up, unless both directions are cut, as a real connection ends. Each end
- * learns of it a little later than it happens, and not both at once.
+ * Simulates connections. Two nodes are linked while both are up and at least one direction is not cut. Each
+ * end notices a change after its own random delay.
  */
 export class VirtualLinks {
   readonly #scheduler: Scheduler;
@@ -21,7 +21,7 @@ export class VirtualLinks {
   readonly #ends: () => readonly LinkEnd[];
   readonly #isCut: (from: NodeId, to: NodeId) => boolean;
   readonly #joined = new Set<string>();
-  /** When the newest notice of an end is due: an end learns of things in their order. */
+  /** Due time of each end's latest notification, used to keep notifications in order. */
   readonly #dueMs = new Map<string, number>();
 
   constructor(
@@ -36,7 +36,7 @@ export class VirtualLinks {
     this.#isCut = isCut;
   }
 
-  /** Looks at every pair; called after each change of a node or of a cut. */
+  /** Re-evaluates every pair of nodes. Call it whenever a node or a cut changes. */
   update(): void {
     const ends = this.#ends();
     ends.forEach((a, i) => {

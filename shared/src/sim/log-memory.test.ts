@@ -8,9 +8,9 @@ import { nodeIds, simulatedRun, World } from './world.js';
 const commandBytes = 250 * 1024;
 const commands = 100;
 
-// PBFT bounds its log by the watermarks instead.
+// PBFT bounds its log with watermarks instead.
 test.each(runnableProtocols('log').filter((name) => name !== 'pbft'))(
-  '%s: no node keeps more of its log than some megabytes, however large the commands are',
+  '%s: keeps the log below 20 MiB even with large commands',
   (name) => {
     const protocol = findProtocol(name);
     if (protocol === null) throw new Error(`there is no ${name}`);
@@ -29,7 +29,7 @@ test.each(runnableProtocols('log').filter((name) => name !== 'pbft'))(
     let answered = 0;
     const put = (): void =>
       world.nodes[0]?.request('propose', new Uint8Array(commandBytes), simulatedRun, (answer) => {
-        // No store reads them, and the logs hold them all the same.
+        // The store rejects these commands, but they still occupy the log.
         expect(answer).toEqual({ ok: false, error: 'bad-command' });
         answered += 1;
         if (answered < commands) put();
@@ -46,7 +46,7 @@ test.each(runnableProtocols('log').filter((name) => name !== 'pbft'))(
       world.run(61_000, Number.POSITIVE_INFINITY);
       const kept = images[0]?.log.length ?? 0;
       expect(kept).toBeGreaterThan(0);
-      // 16 MiB since the last snapshot, and 4 MiB behind it.
+      // Up to 16 MiB since the last snapshot, plus 4 MiB of trailing entries.
       expect(kept * commandBytes).toBeLessThan(20 * 1024 * 1024);
     }
   },

@@ -9,18 +9,21 @@ import { type Outcome, type Trial, violated } from './trial.js';
 import { type Load, Workload } from './workload.js';
 import type { World } from './world.js';
 
-/** A healed cluster must have answered a write at every node by then: some hundred elections' time. */
+/** Time within which a healed cluster must answer a write at every node. Enough for hundreds of elections. */
 const healingMs = 30_000;
-/** How long a cluster of too few nodes is watched for an answer that it must not give. */
+/** How long a cluster without a quorum is observed to confirm that it answers no write. */
 const watchingMs = 5_000;
 
-/** Clients of the store: a healed cluster answers them, and what they saw is linearizable. */
+/**
+ * The workload for replicated-log protocols. Checks that a healed cluster answers its clients and that their
+ * history is linearizable.
+ */
 export class LogTrial implements Trial {
   readonly #world: World;
   readonly #workload: Workload;
   readonly #owners: Owners | null;
 
-  /** `owners` are users who watch and own things; without it there are none. */
+  /** `owners` adds clients that use watches and ephemeral entries. */
   constructor(world: World, load: Load, random: RandomState, owners: Owners | null = null) {
     this.#world = world;
     this.#workload = new Workload(world, load, random);
@@ -44,7 +47,7 @@ export class LogTrial implements Trial {
     this.#owners?.stop();
   }
 
-  /** A rule that fell before or meanwhile comes first. */
+  /** An invariant violation before or during healing takes precedence over other outcomes. */
   judge(budget: FaultBudget, done: readonly FaultAction[]): Outcome {
     const world = this.#world;
     const goneCount = world.nodes.length - world.remaining.length;
@@ -57,7 +60,7 @@ export class LogTrial implements Trial {
       const who = `${answered} of ${world.remaining.length} nodes`;
       return violated(
         'progress',
-        `no progress within ${healingMs} ms after all faults had ended: ${who} answered a write, and not all reads were answered, or entries outlive their owners`,
+        `no progress within ${healingMs} ms after all faults had ended: ${who} answered a write, and not all reads were answered, or ephemeral entries outlived their sessions`,
       );
     }
     if (expected === 'too-few-nodes' && answered > 0) {
@@ -73,7 +76,10 @@ export class LogTrial implements Trial {
     return this.#judgeHistory(expected, budget, done);
   }
 
-  /** Clients may have their answers while a node is still behind, for good if nobody looked. Answers with what has not come true in time. */
+  /**
+   * Waits for the liveness properties, because a node may still lag after clients have their answers. Returns
+   * the one that is not met in time, or null.
+   */
   #awaitPromises(): Violation | null {
     const world = this.#world;
     world.run(
@@ -87,7 +93,7 @@ export class LogTrial implements Trial {
   #judgeHistory(expected: Expectation, { clockBound }: FaultBudget, done: readonly FaultAction[]): Outcome {
     const isBeyond = clockBound !== null && done.some(({ deed }) => goesBeyond(deed, clockBound));
     const { lines } = this.#workload;
-    // Reads that may be old have been judged as they came.
+    // Reads that may be stale were already checked when they were answered.
     const judged =
       this.#world.clientOrder === null ? lines : lines.filter(({ f }) => f !== 'get' && f !== 'list');
     const history = checkLinearizability(judged, { order: 'lines' });
@@ -105,7 +111,7 @@ export class LogTrial implements Trial {
   }
 
   /**
-   * Asks every remaining node for one more write, and, once all have answered, for what was changed last. Tells how many
+   * Submits one more write at every remaining node and then reads back the latest changes. Returns how many
    * nodes answered the write, and whether all reads were answered.
    */
   #heal(expected: Expectation): { readonly answered: number; readonly readBack: boolean } {

@@ -27,7 +27,7 @@ function known(name: string): AnyProtocol {
   return protocol;
 }
 
-/** Users who want nothing. */
+/** A workload that submits nothing. */
 const content: Trial = {
   operations: 0,
   acknowledged: 0,
@@ -36,7 +36,7 @@ const content: Trial = {
   judge: () => ({ verdict: 'clean', rule: null, why: '' }),
 };
 
-/** Five nodes of which some are down, and a lull that has just begun; null where none could. */
+/** Starts five nodes, crashes some, and begins a stable period if one is possible. */
 function begin(
   protocol: AnyProtocol,
   seed: number,
@@ -64,8 +64,8 @@ function begin(
   return { world, lull, run, cuts, isOver: () => isOver };
 }
 
-describe('a lull', () => {
-  test('leaves a quorum all its links, and cuts others in one direction or in both', () => {
+describe('a stable period', () => {
+  test('keeps a quorum fully connected and cuts other links in one or both directions', () => {
     let oneWay = 0;
     for (const seed of seeds) {
       const { world, cuts } = begin(known('raft'), seed, ['node1', 'node2']);
@@ -81,7 +81,7 @@ describe('a lull', () => {
   });
 
   test.each(runnableProtocols('log'))(
-    '%s: ends once all of them have been answered, and all cuts with it',
+    '%s: ends once every member is answered, and removes its cuts',
     (name) => {
       const { world, run } = begin(known(name), 3, ['node4'], true);
       expect(run()).toBe(true);
@@ -91,18 +91,18 @@ describe('a lull', () => {
     },
   );
 
-  test('finds a quorum that answers nobody', () => {
+  test('reports a progress violation if the quorum never answers', () => {
     const mute = withProcess(known('raft'), 'server', (server) => ({
       step: (state, event) => server.step(state, event).filter(({ type }) => type !== 'commit'),
     }));
     const { world, run, isOver } = begin(mute, 1);
     expect(run()).toBe(false);
     expect(world.fall?.rule).toBe('progress');
-    // With too many liars the run goes on.
+    // The period must still end, because a run with too many Byzantine nodes continues.
     expect(isOver()).toBe(true);
   });
 
-  test('finds a node that takes broadcasts on and tells nobody', () => {
+  test('reports a validity violation if a node accepts broadcasts but never sends them', () => {
     const selfish = withProcess(known('best-effort'), 'server', (server) => ({
       step: (state, event) => server.step(state, event).filter(({ type }) => type !== 'send'),
     }));
@@ -113,7 +113,7 @@ describe('a lull', () => {
     expect(world.fall?.rule).toBe('validity');
   });
 
-  test('finds nodes that send each other messages without end', () => {
+  test('reports a violation if idle nodes exchange messages endlessly', () => {
     const { world, run } = begin(toyProtocol, 1, [], true, () => content);
     const echo = messageFrame({ type: 'echo', left: 1e6 }, 'server', simulatedRun);
     for (const atMs of [50, 51, 52])
@@ -122,7 +122,7 @@ describe('a lull', () => {
     expect(world.fall?.rule).toBe('rest');
   });
 
-  test('is none where too few nodes are left', () => {
+  test('does not start if too few nodes remain', () => {
     const protocol = known('raft');
     const { world } = begin(protocol, 1);
     for (const id of ['node1', 'node2', 'node3']) world.remove(world.node(id), false);

@@ -16,22 +16,25 @@ import type { LinkName } from './partitions.js';
 import type { Trial } from './trial.js';
 import type { World } from './world.js';
 
-/** By then each of them has had its answers: many elections' time, whatever the options. */
+/** Time within which every member must get its answers. Enough for many elections with any options. */
 const answerWithinMs = 30_000;
-/** A slow cluster may have much to work off first, as long as it carries out more than an entry a second besides those that begin its reigns. */
+/**
+ * Longer deadline for a cluster that is working off a backlog at more than one entry per second, not counting
+ * entries that open an epoch.
+ */
 const workedOffWithinMs = 150_000;
-/** The same for broadcasts, some of which try again after a minute or more, until they have arrived. */
+/** Deadline for broadcast protocols, some of which retry only after a minute or more. */
 const arriveWithinMs = 300_000;
 const lookEveryMs = 20;
-/** Who leads after so much time leads on: nothing changes any more. */
+/** Time after which leadership is assumed to be stable. */
 const settledMs = 3_000;
-/** What nobody asks for is counted over such a time, again and again until it is little. */
+/** Idle traffic is counted in windows of this length until it is low enough. */
 const countedMs = 300;
 const quietWithinMs = 10_000;
-/** So much may go from one node to another in that time besides four messages a heartbeat: votes, and what is asked again. */
+/** Messages allowed per link and window in addition to four per heartbeat, to cover votes and retries. */
 const unaskedMax = 60;
 
-/** Of a protocol that does not say what it assumes. */
+/** The link assumptions used for a protocol that declares none. */
 const anyLinks: LinkBound = { roundTripMs: 4 * perfectNetwork.delayMaxMs, heartbeatMs: 10, halfLinks: true };
 
 export type LullOptions = {
@@ -39,19 +42,19 @@ export type LullOptions = {
   readonly trial: Trial;
   readonly protocol: AnyProtocol;
   readonly protocolOptions: unknown;
-  /** Who votes where no node says otherwise. */
+  /** The voters, unless a node reports a different configuration. */
   readonly voters: readonly NodeId[];
   readonly diskLatencyMaxMs: number;
   readonly seed: number;
-  /** Whether users ask for nothing else any more: then it is also looked whether the nodes come to rest. */
+  /** Whether the workload has stopped. If so, the period also checks that the nodes become quiescent. */
   readonly isLast: boolean;
   readonly ended: () => void;
 };
 
 /**
- * As many nodes as the protocol can't do without are up, sound, and reach each other in both directions. Around them links are cut, one way too,
- * and who is down stays down. Whoever asks one of them for a write and a read must be answered: rule `progress`. Then nodes of whom nobody wants
- * anything must come to rest: rule `rest`.
+ * A period in which liveness is checked. A quorum of correct nodes is up and fully connected, while other
+ * links may be cut, even one way, and crashed nodes stay down. Every member must answer a write and a read
+ * (invariant `progress`). In the last period, idle nodes must also become quiescent (invariant `rest`).
  */
 export class Lull {
   readonly #options: LullOptions;
@@ -62,7 +65,7 @@ export class Lull {
   readonly #conditionsBefore: NetworkConditions;
   #isOver = false;
 
-  /** Null where not enough nodes are left, or all that are lie. */
+  /** Starts a stable period, or returns null if too few correct nodes remain. */
   static begin(options: LullOptions): Lull | null {
     const random = seedRandom(options.seed, 'lull');
     const members = drawMembers(options, random);
@@ -80,7 +83,7 @@ export class Lull {
     this.#begunMs = scheduler.nowMs;
     this.#doneBefore = this.#done;
     this.#conditionsBefore = network.conditions;
-    // A link's quality makes it up to twice as long, there and back.
+    // Divide by four: link quality can double the delay, in each of the two directions.
     const longestMs = Math.max(perfectNetwork.delayMaxMs, (bound.roundTripMs - options.diskLatencyMaxMs) / 4);
     network.conditions = {
       ...perfectNetwork,
@@ -104,7 +107,7 @@ export class Lull {
     return this.#options.world.nodes.filter(({ id }) => this.#members.has(id));
   }
 
-  /** How much has been carried out, but for an entry a reign: leaders that change all the time get nothing done. */
+  /** The highest applied index minus the epoch, so that constant leader changes do not count as progress. */
   get #done(): number {
     const { world } = this.#options;
     const done = this.#nodes().map(({ id }) => {
@@ -125,7 +128,7 @@ export class Lull {
   #look(): void {
     const { world, isLast, protocol } = this.#options;
     const waitedMs = world.scheduler.nowMs - this.#begunMs;
-    // Voters may have changed meanwhile, to some who are down.
+    // A reconfiguration may have made crashed nodes voters.
     if (!hasQuorums(this.#options, this.#members)) return this.#end();
     const waiting = this.#nodes().filter(({ id }) => !this.#answered.has(id));
     const isPast = waitedMs >= settledMs && waiting.length < this.#members.size;
@@ -138,22 +141,25 @@ export class Lull {
     world.fell({
       rule: 'progress',
       node: first.id,
-      why: `no answer within ${Math.round(waitedMs)} ms, though ${this.#all()} were up and reached each other all the time`,
+      why: `no answer within ${Math.round(waitedMs)} ms, although ${this.#all()} were up and connected throughout`,
     });
-    // A run with too many liars goes on.
+    // A run with too many Byzantine nodes continues after a violation.
     this.#end();
   }
 
-  /** Who leads may stand outside, have a quorum of its own, and not be within reach of this member. */
+  /**
+   * Returns whether the leader has a quorum of its own but cannot reach this member, which then need not be
+   * answered.
+   */
   #isLedPast(member: NodeId): boolean {
     const { network, nodes, leader } = this.#options.world;
     if (leader === null || network.isWhole(member, leader.id)) return false;
     const led = nodes.filter(({ id, up }) => up && network.isWhole(id, leader.id)).map(({ id }) => id);
-    // By its own voters: others may not have heard yet who votes now.
+    // Use the leader's configuration, because other nodes may not know the current voters yet.
     return hasQuorums(this.#options, new Set(led), [leader]);
   }
 
-  /** A node that has taken a broadcast on may keep it to itself: it must arrive at all whom the protocol promises it to. */
+  /** Waits until accepted broadcasts have reached every node to which the protocol guarantees delivery. */
   #awaitArrivals(): void {
     const { world, protocol } = this.#options;
     const missed = protocol.kind === 'broadcast' ? world.atQuiescence(this.#nodes()) : null;
@@ -162,11 +168,14 @@ export class Lull {
       world.scheduler.schedule(countedMs, () => this.#awaitArrivals());
       return;
     }
-    world.fell({ ...missed, why: `${missed.why}, though ${this.#all()} reached each other all the time` });
+    world.fell({ ...missed, why: `${missed.why}, although ${this.#all()} were connected throughout` });
     this.#end();
   }
 
-  /** Nodes that swap messages without end do so as fast as the network lets them. */
+  /**
+   * Checks that traffic dies down. Uses a perfect network, on which an endless exchange is fastest and
+   * easiest to detect.
+   */
   #awaitRest(): void {
     const { network, scheduler } = this.#options.world;
     network.conditions = perfectNetwork;
@@ -179,7 +188,7 @@ export class Lull {
         if (busy === undefined) return this.#end();
         if (scheduler.nowMs < untilMs) return count(sent);
         const [link, frames] = busy;
-        const why = `${frames - (before.get(link) ?? 0)} messages from ${link} in ${countedMs} ms, and no end for ${quietWithinMs} ms, though nobody asks for anything`;
+        const why = `${frames - (before.get(link) ?? 0)} messages from ${link} in ${countedMs} ms, still after ${quietWithinMs} ms without any request`;
         this.#options.world.fell({ rule: 'rest', node: link.split(' ')[0] ?? link, why });
         this.#end();
       });
@@ -187,7 +196,7 @@ export class Lull {
     count(this.#sent());
   }
 
-  /** Frames so far, by link; a liar may send what it likes. */
+  /** Returns the number of frames sent so far on each link between correct nodes. */
   #sent(): ReadonlyMap<string, number> {
     const { network, honest } = this.#options.world;
     return new Map(
@@ -208,11 +217,14 @@ export class Lull {
 
 function boundOf({ protocol, protocolOptions, isLast }: LullOptions): LinkBound {
   const bound = { ...anyLinks, ...protocol.bears.links?.(protocolOptions) };
-  // What a node outside has heard and may pass on or not is nobody's promise.
+  // Broadcast protocols guarantee nothing about messages that an outside node may or may not relay.
   return isLast && protocol.kind === 'broadcast' ? { ...bound, halfLinks: false } : bound;
 }
 
-/** Whether these are a quorum by the voters that each of `judges` goes by; all nodes without them. */
+/**
+ * Returns whether `nodes` form a quorum in the configuration of every one of `observers` (by default all
+ * nodes).
+ */
 function hasQuorums(
   { world, protocol, protocolOptions, voters }: LullOptions,
   nodes: ReadonlySet<NodeId>,
@@ -229,7 +241,10 @@ function hasQuorums(
   });
 }
 
-/** Now and then more than it takes; often for broadcasts, where it takes one node, which has nobody to tell. */
+/**
+ * Samples a quorum of correct nodes, sometimes with extra members. Broadcast protocols usually get extras,
+ * because their quorum is a single node.
+ */
 function drawMembers(options: LullOptions, random: RandomState): ReadonlySet<NodeId> | null {
   const { remaining, honest } = options.world;
   const members = new Set<NodeId>();
@@ -241,7 +256,10 @@ function drawMembers(options: LullOptions, random: RandomState): ReadonlySet<Nod
   return members.size > 0 && hasQuorums(options, members) ? members : null;
 }
 
-/** Of the links that are not between two members some, or all, each in one direction or in both; or only those of one member. */
+/**
+ * Samples directed cuts among the links that do not join two members, sometimes only among those of one
+ * member.
+ */
 function drawCuts(
   random: RandomState,
   nodes: readonly VirtualNode[],
@@ -249,7 +267,7 @@ function drawCuts(
   { halfLinks }: LinkBound,
 ): readonly LinkName[] {
   const chance = halfLinks ? pick(random, [0.2, 0.5, 0.8, 1]) : 1;
-  // Whoever reaches the others and not the leader is where elections go wrong.
+  // Elections tend to go wrong when one node reaches the others but not the leader.
   const single = halfLinks && nextChance(random, 0.4) ? pick(random, [...members]) : null;
   return nodes.flatMap(({ id: from }) =>
     nodes.flatMap(({ id: to }): readonly LinkName[] => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Machine } from './machine.js';
 import { Scheduler } from './scheduler.js';
 
-/** A machine, what it was given to do at which time, and when it did it. */
+/** Creates a machine, with helpers to schedule turns and record when they ran. */
 function world() {
   const scheduler = new Scheduler();
   const machine = new Machine(scheduler);
@@ -23,14 +23,14 @@ function world() {
   return { scheduler, machine, at, turnAt, note, run };
 }
 
-describe('a machine', () => {
-  test('runs what comes up at once', () => {
+describe('VirtualMachine', () => {
+  test('runs a turn immediately', () => {
     const { turnAt, run } = world();
     turnAt(3, 'frame');
     expect(run()).toEqual(['frame at 3']);
   });
 
-  test('whose timers are clamped fires them together, and takes frames as they come', () => {
+  test('batches clamped timers but handles frames immediately', () => {
     const { machine, turnAt, note, run } = world();
     machine.clampTimers(10);
     const clock = machine.clock(() => true);
@@ -41,7 +41,7 @@ describe('a machine', () => {
     expect(run()).toEqual(['frame at 4', 'a at 10', 'b at 10', 'c at 20']);
   });
 
-  test('does nothing while it is frozen, and everything in its order when it thaws', () => {
+  test('runs nothing while frozen and everything in order on thawing', () => {
     const { machine, at, turnAt, run } = world();
     turnAt(1, 'a');
     at(2, () => machine.freeze(10));
@@ -50,7 +50,7 @@ describe('a machine', () => {
     expect(run()).toEqual(['a at 1', 'b at 10', 'c at 10', 'd at 10', 'e at 11']);
   });
 
-  test('stays frozen until the later of two freezes ends', () => {
+  test('stays frozen until the latest of overlapping freezes ends', () => {
     const { machine, at, turnAt, run } = world();
     at(1, () => machine.freeze(10));
     at(2, () => machine.freeze(20));
@@ -59,7 +59,7 @@ describe('a machine', () => {
     expect(run()).toEqual(['a at 20']);
   });
 
-  test('gives turns in batches while it is throttled', () => {
+  test('runs turns in bursts while throttled', () => {
     const { machine, at, turnAt, run } = world();
     at(1, () => machine.throttle(10, 35));
     for (const [atMs, what] of [
@@ -73,7 +73,7 @@ describe('a machine', () => {
     expect(run()).toEqual(['a at 10', 'b at 10', 'c at 20', 'd at 35', 'e at 36']);
   });
 
-  test('runs in the moment that it is awake what comes up in that moment', () => {
+  test('runs turns queued during a burst in the same burst', () => {
     const { machine, at, note, run } = world();
     at(1, () => machine.throttle(10, 100));
     at(2, () =>
@@ -86,7 +86,7 @@ describe('a machine', () => {
     expect(run()).toEqual(['a at 10', 'b at 10', 'timer at 10']);
   });
 
-  test('stands still when it is frozen and throttled, and is throttled again after it thawed', () => {
+  test('lets a freeze override throttling, which resumes after the thaw', () => {
     const { machine, at, turnAt, run } = world();
     at(1, () => machine.throttle(10, 100));
     at(2, () => machine.freeze(33));
@@ -95,7 +95,7 @@ describe('a machine', () => {
     expect(run()).toEqual(['a at 33', 'b at 40']);
   });
 
-  test('that sleeps finds its clock where it was, and its date gone on: timers come so much later', () => {
+  test('stops its clock but not its date during sleep, and delays timers accordingly', () => {
     const { scheduler, machine, at, note, run } = world();
     const clock = machine.clock(() => true);
     const tell = (what: string): void => note(`${what}, clock ${clock.nowMs()}, date ${clock.dateMs()}`);
@@ -113,7 +113,7 @@ describe('a machine', () => {
     expect(scheduler.nowMs).toBe(40);
   });
 
-  test('calls no timer that was called off while it stood still', () => {
+  test('does not fire a timer that was cancelled while frozen', () => {
     const { machine, at, note, run } = world();
     const clock = machine.clock(() => true);
     const cancel = clock.schedule(5, () => note('timer'));
@@ -122,7 +122,7 @@ describe('a machine', () => {
     expect(run()).toEqual([]);
   });
 
-  test('drops what waits when it is switched off, and starts afresh', () => {
+  test('drops queued turns on reset and is no longer frozen', () => {
     const { machine, at, turnAt, run } = world();
     at(1, () => machine.freeze(50));
     turnAt(2, 'a');
@@ -131,7 +131,7 @@ describe('a machine', () => {
     expect(run()).toEqual(['a dropped at 3', 'b at 4']);
   });
 
-  test('runs what waits when it is released', () => {
+  test('runs queued turns when released', () => {
     const { machine, at, turnAt, run } = world();
     at(1, () => machine.freeze(50));
     at(1, () => machine.throttle(10, 90));

@@ -6,24 +6,24 @@ type Turn = { readonly run: () => void; readonly dropped: () => void };
 const nothing = (): void => undefined;
 
 /**
- * Gives one node's host its turns: frames, timers, completions of its disk, requests. A frozen machine gives none until
- * it thaws; a throttled one gives all that has come up at once, every so many ms of the world's time. Order is kept. The clock of one that
- * sleeps stands still.
+ * Simulates the event loop of one node: frames, timers, disk completions and requests each run as a turn, in
+ * order. A frozen machine runs no turns until it thaws. A throttled machine runs them in periodic bursts. A
+ * sleeping machine is frozen and its clock is stopped.
  */
 export class Machine {
   readonly #scheduler: Scheduler;
   #waiting: Turn[] = [];
-  /** 0 when it is not frozen, or not throttled. */
+  /** 0 if the machine is not frozen, or (below) not throttled. */
   #frozenUntilMs = 0;
   #throttledUntilMs = 0;
   #everyMs = 1;
-  /** 0 when timers fire when they are due. */
+  /** 0 if timers are not clamped. */
   #timersEveryMs = 0;
-  /** When a throttled machine last ran: whatever comes up in that very moment runs too. */
+  /** When a throttled machine last woke. Turns queued at that same instant run immediately. */
   #awakeAtMs = -1;
-  /** When it fell asleep; null while its clock goes on. */
+  /** When the machine fell asleep, or null while its clock is running. */
   #asleepAtMs: number | null = null;
-  /** How long its clock has stood still in earlier sleeps. */
+  /** Total duration of earlier sleeps. */
   #stoodStillMs = 0;
   #wakes = false;
   #draining = false;
@@ -32,17 +32,17 @@ export class Machine {
     this.#scheduler = scheduler;
   }
 
-  /** How many turns wait. */
+  /** Number of queued turns. */
   get waiting(): number {
     return this.#waiting.length;
   }
 
-  /** How long its clock has stood still while it slept, all in all. */
+  /** Total time for which the clock has been stopped by sleep. */
   get sleptMs(): number {
     return this.#stoodStillMs + (this.#asleepAtMs === null ? 0 : this.#scheduler.nowMs - this.#asleepAtMs);
   }
 
-  /** Runs `run` now, or once the machine runs again; `dropped` is called instead when it is switched off before. */
+  /** Runs `run` now, or when the machine next runs. Calls `dropped` instead if the machine is reset first. */
   turn(run: () => void, dropped: () => void = nothing): void {
     const runs =
       this.#frozenUntilMs === 0 &&
@@ -52,7 +52,7 @@ export class Machine {
     if (!runs) this.#wakeLater();
   }
 
-  /** Nothing runs before `untilMs` of the world's time. */
+  /** Runs no turns until `untilMs` of simulated time. */
   freeze(untilMs: number): void {
     if (untilMs <= this.#frozenUntilMs) return;
     this.#frozenUntilMs = untilMs;
@@ -63,13 +63,13 @@ export class Machine {
     });
   }
 
-  /** Frozen until `untilMs`, or for as long as it is anyway; of the time that passes only the date tells. */
+  /** Freezes the machine until at least `untilMs` and stops its monotonic clock. Only the date advances. */
   sleep(untilMs: number): void {
     this.#asleepAtMs ??= this.#scheduler.nowMs;
     this.freeze(untilMs);
   }
 
-  /** Until `untilMs` of the world's time, things run only at multiples of `everyMs`. */
+  /** Runs turns only at multiples of `everyMs`, until `untilMs` of simulated time. */
   throttle(everyMs: number, untilMs: number): void {
     this.#everyMs = everyMs;
     if (untilMs <= this.#throttledUntilMs) return;
@@ -81,21 +81,24 @@ export class Machine {
     });
   }
 
-  /** From now on timers fire only at multiples of `everyMs`, and frames are handled as they come: a hidden page. 0 ends it. */
+  /**
+   * Makes timers fire only at multiples of `everyMs`, as in a hidden page. Frames are still handled
+   * immediately. 0 turns this off.
+   */
   clampTimers(everyMs: number): void {
     this.#timersEveryMs = everyMs;
   }
 
-  /** Neither frozen nor throttled any more: what waits runs now. */
+  /** Ends any freeze or throttling and runs the queued turns. */
   release(): void {
-    // No machine sleeps for so short a time as may have passed: it was frozen, and its clock has gone on.
+    // A sleep cut short may be too brief to be realistic, so treat it as a freeze during which the clock ran.
     this.#asleepAtMs = null;
     this.#thaw();
     this.#throttledUntilMs = 0;
     this.#wake();
   }
 
-  /** The machine was switched off: what waits is dropped, and it will start neither frozen nor throttled. */
+  /** Simulates switching the machine off: drops queued turns and ends any freeze or throttling. */
   reset(): void {
     const dropped = this.#waiting;
     this.#waiting = [];
@@ -104,7 +107,7 @@ export class Machine {
     for (const turn of dropped) turn.dropped();
   }
 
-  /** The world's time as this machine's clock; `alive` false: nothing is called any more. */
+  /** Returns this machine's clock. Its timers stop firing once `alive` returns false. */
   clock(alive: () => boolean): Clock {
     return {
       nowMs: () => this.#nowMs(),
@@ -113,7 +116,7 @@ export class Machine {
     };
   }
 
-  /** By a clock that stood still meanwhile it is not yet time. */
+  /** Schedules a timer, and postpones it if the clock was stopped by sleep in the meantime. */
   #schedule(afterMs: number, alive: () => boolean, callback: () => void): () => void {
     const stoodStillMs = this.#stoodStillMs;
     const dueMs = this.#nowMs() + afterMs;
@@ -132,7 +135,7 @@ export class Machine {
     };
   }
 
-  /** The disk as this machine's host sees it: it works on while the machine stands still, the answers come later. */
+  /** Wraps a disk so that completions run as turns. The disk keeps working while the machine is frozen. */
   disk(disk: Disk): Disk {
     return {
       open: (area, done) => disk.open(area, (error, image) => this.turn(() => done(error, image))),
@@ -162,7 +165,7 @@ export class Machine {
   }
 
   #wakeLater(): void {
-    // A frozen machine has its thaw scheduled.
+    // A frozen machine already has its thaw scheduled.
     if (this.#wakes || this.#frozenUntilMs !== 0) return;
     this.#wakes = true;
     const { nowMs } = this.#scheduler;

@@ -5,7 +5,7 @@ import { MembershipChanges } from './membership.js';
 import { perfectNetwork } from './network.js';
 import { nodeIds, World } from './world.js';
 
-test('voters go one by one until one is left, and come back', () => {
+test('removes voters one at a time down to one and then adds them back', () => {
   const protocol = findProtocol('raft');
   if (protocol === null) throw new Error('there is no raft');
   const nodes = nodeIds(4);

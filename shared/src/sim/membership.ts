@@ -14,20 +14,23 @@ import { around } from './draw.js';
 import type { VirtualNode } from './node.js';
 import { simulatedRun, type World } from './world.js';
 
-/** What one seed does to who votes and who leads. */
+/** A seed's plan for membership changes and leadership transfers. */
 export type MembershipPlan = {
-  /** Whom the run begins with; the other nodes wait to be made voters. */
+  /** The initial voters. The other nodes wait to be added. */
   readonly voters: readonly NodeId[];
-  /** Mean time between an administrator's requests, ms; 0 for none. */
+  /** Mean time between administrator requests in ms, or 0 for none. */
   readonly changeEveryMs: number;
   readonly transferChance: number;
-  /** Whether voters go one by one until one is left, and come back one by one; else any are asked for. */
+  /**
+   * Whether voters are removed one at a time until one is left and then added back. Otherwise random sets are
+   * requested.
+   */
   readonly isStepwise: boolean;
 };
 
 /**
- * Whom a run could begin with: everybody, but that in a third of the seeds some take part without a vote, where a protocol has something for them
- * to do: of a broadcast, and where any server answers reads.
+ * Samples the initial voters. Normally all nodes vote. In a third of the seeds some do not, if the protocol
+ * has a role for non-voters: in a broadcast, or as observers that answer reads.
  */
 export function drawVoters(
   { kind, voters }: AnyProtocol,
@@ -41,8 +44,9 @@ export function drawVoters(
 }
 
 /**
- * Half of the seeds of a protocol that can do it change voters and leaders under way; not where nodes go for good, since
- * they might be the majority of the few that vote just then.
+ * Samples a membership plan. If the protocol supports it, half of the seeds change voters and leaders during
+ * the run. Seeds that lose nodes permanently do not, because those nodes might be a majority of a small
+ * configuration.
  */
 export function drawMembership(
   protocol: AnyProtocol,
@@ -65,7 +69,10 @@ export function drawMembership(
   };
 }
 
-/** An administrator who wants other voters, or another leader, again and again, whatever became of the last wish. */
+/**
+ * Simulates an administrator who keeps requesting reconfigurations and leadership transfers, regardless of
+ * earlier results.
+ */
 export class MembershipChanges {
   readonly #world: World;
   readonly #plan: MembershipPlan;
@@ -81,7 +88,7 @@ export class MembershipChanges {
     if (plan.changeEveryMs > 0) this.#later();
   }
 
-  /** Requests that were answered as done. */
+  /** Number of requests that succeeded. */
   get done(): number {
     return this.#done;
   }
@@ -112,7 +119,10 @@ export class MembershipChanges {
     return { kind: 'reconfigure', voters: voters.length === 0 ? [pick(this.#random, ids)] : voters };
   }
 
-  /** One more than vote now, or one less: mostly not the leader, who is to be the last. */
+  /**
+   * Returns the current voters with one added or removed. Usually keeps the leader, so that it is the last
+   * one left.
+   */
   #drawStep(ids: readonly NodeId[]): readonly NodeId[] {
     const { leader } = this.#world;
     const now = (leader === null ? null : this.#world.observed(leader.id)?.voters) ?? ids;

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { minimise } from './minimise.js';
 
-describe('the smallest part that fails', () => {
-  test('is exactly what the failure needs, in its order, whatever lies between', () => {
+describe('minimise', () => {
+  test('returns exactly the items that the failure needs, in order', () => {
     fc.assert(
       fc.property(
         fc.uniqueArray(fc.nat(60), { maxLength: 8 }),
@@ -17,7 +17,7 @@ describe('the smallest part that fails', () => {
     );
   });
 
-  test('has nothing that could be left out singly, even when leaving out more makes it fail again', () => {
+  test('returns a list from which no single item can be removed, even if failure is not monotonic', () => {
     fc.assert(
       fc.property(
         fc.array(fc.nat(9), { minLength: 1, maxLength: 30 }),
@@ -36,11 +36,11 @@ describe('the smallest part that fails', () => {
     );
   });
 
-  test('is nothing when nothing is needed', () => {
+  test('returns an empty list if the failure needs no item', () => {
     expect(minimise([1, 2, 3], () => true)).toEqual([]);
   });
 
-  test('is all there was when the runs are used up', () => {
+  test('returns all items if no subset fails', () => {
     expect(minimise([1, 2, 3], () => false)).toEqual([1, 2, 3]);
   });
 });

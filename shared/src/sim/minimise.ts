@@ -1,6 +1,7 @@
 /**
- * A part of `items` that still `fails` and of which nothing can be left out singly, in their order: Zeller's ddmin. `items`
- * as a whole must fail. Asks less when `fails` answers false from some point on, and the part is larger then.
+ * Returns a subsequence of `items` that still fails and from which no single item can be removed (Zeller's
+ * ddmin). The full list must fail. A caller can stop early by making `fails` return false, which gives a
+ * larger result.
  */
 export function minimise<Item>(
   items: readonly Item[],
@@ -19,7 +20,9 @@ export function minimise<Item>(
   return left;
 }
 
-/** `items` without one of so many parts of about the same size, if that still fails; else null. */
+/**
+ * Splits `items` into `parts` chunks and returns the first list without one chunk that still fails, or null.
+ */
 function withoutAPart<Item>(
   items: readonly Item[],
   parts: number,

@@ -11,7 +11,7 @@ import { nodeIds, simulatedRun, World } from './world.js';
 
 type Seen = { readonly node: string; readonly atMs: number; readonly event: ProcessEvent<unknown> };
 
-/** Three nodes of Raft, what their servers saw and when, and a nemesis that does these things at these times. */
+/** Creates three Raft nodes, a record of their servers' events, and a nemesis with the given schedule. */
 function world(deeds: readonly (readonly [atMs: number, deed: FaultDeed])[]) {
   const raft = findProtocol('raft');
   if (raft === null) throw new Error('there is no raft');
@@ -42,7 +42,7 @@ function world(deeds: readonly (readonly [atMs: number, deed: FaultDeed])[]) {
   for (const node of it.nodes) node.start();
   const nemesis = new Nemesis(
     it,
-    deeds.map(([atMs, deed], i) => ({ id: `deed-${i + 1}`, atMs, deed })),
+    deeds.map(([atMs, deed], i) => ({ id: `fault-${i + 1}`, atMs, deed })),
   );
   const run = (untilMs: number): void => void it.run(untilMs, Number.POSITIVE_INFINITY);
   const of = (node: string, fromMs: number, untilMs: number): Seen[] =>
@@ -54,8 +54,8 @@ function world(deeds: readonly (readonly [atMs: number, deed: FaultDeed])[]) {
 
 const node = 'node2';
 
-describe('the nemesis', () => {
-  test('crashes a node, and starts it again when its time is over', () => {
+describe('Nemesis', () => {
+  test('crashes a node and restarts it after its downtime', () => {
     const { it, run, types } = world([[1_000, { type: 'crash', node, survivingWrites: 0, downMs: 400 }]]);
     run(1_399);
     expect(it.node(node).up).toBe(false);
@@ -65,7 +65,7 @@ describe('the nemesis', () => {
     expect(types(node, 1_399, 1_500)[0]).toBe('start');
   });
 
-  test('cuts off whoever leads, until its time is over: another is elected, and the old leader steps down', () => {
+  test('isolates the leader for the given time, during which another is elected', () => {
     const { it, run } = world([[2_000, { type: 'cut-leader', forMs: 1_500 }]]);
     run(1_999);
     const { leader } = it;
@@ -81,27 +81,27 @@ describe('the nemesis', () => {
     for (const { id } of others) expect(it.network.isCut(leader?.id ?? '', id)).toBe(false);
   });
 
-  test('cuts nothing while nobody leads', () => {
+  test('cuts nothing if there is no leader', () => {
     const { it, run } = world([[1, { type: 'cut-leader', forMs: 1_000 }]]);
     run(2);
     for (const { id: from } of it.nodes)
       for (const { id: to } of it.nodes) expect(it.network.isCut(from, to)).toBe(false);
   });
 
-  test('lets a leader hand over, and cuts it off as soon as its heir has begun a term', () => {
+  test('transfers leadership and isolates the old leader as soon as the successor starts a term', () => {
     const { it, run } = world([[2_000, { type: 'hand-over', to: 'node1', forMs: 1_000 }]]);
     run(1_999);
     const { leader } = it;
     run(2_100);
     const heir = it.leader;
     expect(heir?.id).toBe(leader?.id === 'node1' ? 'node2' : 'node1');
-    // The old one has not heard of it.
+    // The old leader does not know about the new term yet.
     expect(it.leaders).toEqual([leader, heir]);
     run(4_000);
     expect(it.leaders).toEqual([heir]);
   });
 
-  test('fails a write: its host ends, and the node comes back as after a crash', () => {
+  test('fails a write, which crashes and later restarts the node', () => {
     const { it, run, types, transcript } = world([
       [500, { type: 'fail-write', node, survivingWrites: 0, downMs: 400 }],
     ]);
@@ -114,7 +114,7 @@ describe('the nemesis', () => {
     expect(transcript.lines().some((line) => line.includes('its disk could not write'))).toBe(true);
   });
 
-  test('never lets a node come back whose disk is lost', () => {
+  test('never restarts a node whose disk is lost', () => {
     const { it, nemesis, run, types } = world([
       [1_000, { type: 'lose-disk', node }],
       [1_200, { type: 'crash', node, survivingWrites: 0, downMs: 10 }],
@@ -127,7 +127,7 @@ describe('the nemesis', () => {
     expect(it.remaining.map(({ id }) => id)).toEqual(['node1', 'node3']);
   });
 
-  test('leaves a node down for good', () => {
+  test('leaves a node down permanently', () => {
     const { it, nemesis, run } = world([[1_000, { type: 'leave-down', node }]]);
     run(2_000);
     nemesis.stop();
@@ -135,7 +135,7 @@ describe('the nemesis', () => {
     expect(it.node(node)).toMatchObject({ up: false, gone: true });
   });
 
-  test('freezes a node: nothing happens to it, then it hears first that its clock has jumped', () => {
+  test('freezes a node, whose first event afterwards is clockJumped', () => {
     const { run, of, types } = world([[2_000, { type: 'freeze', node, forMs: 3_000 }]]);
     run(6_000);
     expect(types(node, 2_000, 5_000)).toEqual([]);
@@ -144,7 +144,7 @@ describe('the nemesis', () => {
     expect(later.length).toBeGreaterThan(10);
   });
 
-  test('throttles a node: what happens to it comes in batches', () => {
+  test('throttles a node so that its events arrive in bursts', () => {
     const { run, of } = world([[2_000, { type: 'throttle', node, everyMs: 250, forMs: 2_000 }]]);
     run(4_000);
     const moments = new Set(of(node, 2_000, 4_000).map(({ atMs }) => atMs));
@@ -152,7 +152,7 @@ describe('the nemesis', () => {
     expect(moments.size).toBeGreaterThan(3);
   });
 
-  test('pauses a node as the lab does: its clock stands still', () => {
+  test('pauses a node and stops its clock', () => {
     const { run, of } = world([[2_000, { type: 'pause', node, forMs: 3_000 }]]);
     run(6_000);
     const before = of(node, 0, 2_000).at(-1)?.event.now ?? Number.NaN;
@@ -160,7 +160,7 @@ describe('the nemesis', () => {
     expect(after - before).toBeLessThan(100);
   });
 
-  test('lets a clock drift, and makes it true again', () => {
+  test('makes a clock drift and then restores its rate', () => {
     const deed: FaultDeed = { type: 'drift-clock', node, rate: 2, offsetMs: 0, forMs: 1_000 };
     const { it, run } = world([[1_000, deed]]);
     const ahead = (): number => (it.node(node).clock?.nowMs() ?? 0) - it.scheduler.nowMs;
@@ -170,7 +170,7 @@ describe('the nemesis', () => {
     expect(ahead()).toBeCloseTo(1_000, 3);
   });
 
-  test('starts a life ahead of time while the clock drifts', () => {
+  test('starts a new incarnation with a clock offset during a drift', () => {
     const { it, run } = world([
       [1_000, { type: 'drift-clock', node, rate: 1, offsetMs: 7_000, forMs: 5_000 }],
       [1_500, { type: 'crash', node, survivingWrites: 0, downMs: 10 }],
@@ -179,13 +179,13 @@ describe('the nemesis', () => {
     expect((it.node(node).clock?.nowMs() ?? 0) - it.scheduler.nowMs).toBeGreaterThan(5_000);
   });
 
-  test('moves a clock forward, so that its timers fire', () => {
+  test('moves a clock forward so that its timers fire', () => {
     const { run, types } = world([[2_000, { type: 'jump-clock', node, byMs: 10_000 }]]);
     run(2_010);
     expect(types(node, 2_000, 2_001)).toContain('timeout');
   });
 
-  test('lets whoever leads sleep: first of all it hears that time has passed, and the others hear it later', () => {
+  test('puts the leader to sleep, after which it gets clockJumped first and messages later', () => {
     const { it, run, of, types } = world([
       [2_000, { type: 'sleep', node: null, forMs: 3_000, offlineMs: 200 }],
     ]);
@@ -199,14 +199,14 @@ describe('the nemesis', () => {
     expect(types(sleeper, 5_200, 6_000)).toContain('deliver');
   });
 
-  test('stalls a disk: no write completes', () => {
+  test('stalls a disk so that no write completes', () => {
     const { run, types } = world([[1, { type: 'stall-disk', node, forMs: 2_000 }]]);
     run(5_000);
     expect(types(node, 2, 2_001)).not.toContain('persisted');
     expect(types(node, 2_001, 5_000)).toContain('persisted');
   });
 
-  test('clogs a link: nothing crosses it, and then all at once', () => {
+  test('clogs a link and then delivers its messages at once', () => {
     const { run, of } = world(
       ['node1', 'node3'].map((from) => [1_000, { type: 'clog', from, to: node, forMs: 1_000 }]),
     );
@@ -217,7 +217,7 @@ describe('the nemesis', () => {
     expect(delivered(2_000, 2_000.001).length).toBeGreaterThan(10);
   });
 
-  test('cuts links for as long as it is told, and heals all when it is called off', () => {
+  test('cuts links for the given time and heals them all when stopped', () => {
     const links = [
       ['node1', node],
       [node, 'node1'],
@@ -236,10 +236,10 @@ describe('the nemesis', () => {
     expect(isCut()).toBe(true);
     nemesis.stop();
     expect(isCut()).toBe(false);
-    expect(nemesis.done.map(({ id }) => id)).toEqual(['deed-1', 'deed-2', 'deed-3']);
+    expect(nemesis.done.map(({ id }) => id)).toEqual(['fault-1', 'fault-2', 'fault-3']);
   });
 
-  test('does nothing more once it is called off', () => {
+  test('injects no more faults after it is stopped', () => {
     const { it, nemesis, run } = world([[2_000, { type: 'leave-down', node }]]);
     run(1_000);
     nemesis.stop();

@@ -6,20 +6,31 @@ import type { VirtualNode } from './node.js';
 import type { LinkName } from './partitions.js';
 import { simulatedRun, type World } from './world.js';
 
-/** So long a leader that was asked to hand over is watched, and so often: the cut comes before the news. */
+/**
+ * How long, and (below) how often, a leadership transfer is polled, so that the cut happens before the old
+ * leader learns of the new epoch.
+ */
 const handOverMaxMs = 500;
 const lookEveryMs = 0.5;
-/** Of a leader that is cut off: one write for each so long. */
+/** Interval that determines how many writes are submitted to an isolated leader. */
 const inVainEveryMs = 100;
-/** What share of the time for which the old leader is cut off passes before the others restart: some election timeouts at most. */
+/**
+ * The other nodes restart after the isolation time divided by this number, which is at most a few election
+ * timeouts.
+ */
 const usurpedAfter = 8;
 
-/** Begins a lull, or answers false where none can be; `ended` is called at its end, never at once. */
+/**
+ * Starts a stable period, or returns false if none is possible. Calls `ended` asynchronously when it is over.
+ */
 export type BeginLull = (seed: number, ended: () => void) => boolean;
 
-/** Carries out a schedule of fault actions on a world, until it is called off. While a lull lasts, its time stands still. */
+/**
+ * Injects a schedule of faults into a simulation until it is stopped. The schedule is suspended during stable
+ * periods.
+ */
 export class Nemesis {
-  /** What has been done so far, in order. */
+  /** The actions performed so far, in order. */
   readonly done: FaultAction[] = [];
   readonly #world: World;
   readonly #actions: readonly FaultAction[];
@@ -27,14 +38,14 @@ export class Nemesis {
   readonly #controls: Controls;
   #next = 0;
   #active = true;
-  /** When the lull under way began; null for none. */
+  /** Start time of the current stable period, or null. */
   #lullAtMs: number | null = null;
-  /** What earlier lulls took. */
+  /** Total duration of earlier stable periods. */
   #lullsMs = 0;
-  /** What was due during the lull, each so long after its begin. */
+  /** Callbacks that fell due during the stable period, each with its offset from the period's start. */
   readonly #waiting: { readonly afterMs: number; readonly act: () => void }[] = [];
 
-  /** `actions` in the order of time. */
+  /** `actions` must be sorted by time. */
   constructor(world: World, actions: readonly FaultAction[], beginLull: BeginLull = () => false) {
     this.#world = world;
     this.#actions = actions;
@@ -51,7 +62,7 @@ export class Nemesis {
     return this.#lullAtMs !== null;
   }
 
-  /** Leaves as many nodes in peace as it takes, and does nothing until they have answered. */
+  /** Starts a stable period and injects no faults until it ends. */
   lull(seed: number): void {
     const { scheduler } = this.#world;
     if (this.isLull || !this.#beginLull(seed, () => this.#goOn())) return;
@@ -66,7 +77,10 @@ export class Nemesis {
     for (const { afterMs, act } of this.#waiting.splice(0)) this.#later(afterMs, act);
   }
 
-  /** No more faults: what is cut is mended, who stands still goes on, who is down and not gone for good comes back. */
+  /**
+   * Ends all faults: heals links, resumes paused nodes, and restarts crashed nodes that are not lost
+   * permanently.
+   */
   stop(): void {
     this.#active = false;
     this.#controls.reset();
@@ -125,14 +139,17 @@ export class Nemesis {
     });
   }
 
-  /** Its user writes on, though nobody answers: the old leader's log grows past those of the others, who go on without it. */
+  /**
+   * Isolates the leader and keeps submitting writes to it, so that its log grows past those of the other
+   * nodes.
+   */
   #cutLeader(leader: VirtualNode, forMs: number): void {
     this.#cut(this.#linksOf(leader), forMs);
     if (!this.#world.hasLog) return;
     for (let value = 0; value < forMs / inVainEveryMs; value += 1) {
       const write = encodeOperation({ op: 'put', path: '/in-vain', value });
       leader.request('propose', write, simulatedRun, () => {
-        // What becomes of it is for the checkers to judge.
+        // The invariant checkers verify the outcome.
       });
     }
   }
@@ -146,7 +163,10 @@ export class Nemesis {
     node.machine.sleep(this.#world.scheduler.nowMs + forMs);
   }
 
-  /** Nothing while nobody leads. Where leaders hold leases and hand nothing over, somebody else tries to take it. */
+  /**
+   * Starts a leadership transfer, if there is a leader. If the protocol has leases but no transfer, another
+   * node challenges the lease instead.
+   */
   #handOver({ to, forMs }: Extract<FaultDeed, { readonly type: 'hand-over' }>): void {
     const { leader, nodes, scheduler } = this.#world;
     const next = nodes[(nodes.findIndex(({ id }) => id === to) + 1) % nodes.length];
@@ -155,7 +175,7 @@ export class Nemesis {
     const reign = this.#world.observed(leader.id)?.reign ?? 0;
     if (this.#world.isTakenOver) return this.#usurp(leader, heir, reign, forMs);
     leader.control({ kind: 'transferLeadership', to: heir.id }, simulatedRun, () => {
-      // Whether it came to that is for the checkers to judge.
+      // The invariant checkers verify the outcome.
     });
     const untilMs = scheduler.nowMs + handOverMaxMs;
     const look = (): void => {
@@ -167,8 +187,9 @@ export class Nemesis {
   }
 
   /**
-   * The heir no longer hears the leader, whom the others help. Some time after it has begun a reign in vain they all restart, and hear the leader
-   * no more either: what they had promised it they must keep all the same.
+   * Cuts the successor off from the leader, which keeps its quorum. Some time after the successor has started
+   * an unsuccessful epoch, isolates the leader and restarts the other nodes, which must still honour the
+   * lease that they granted.
    */
   #usurp(leader: VirtualNode, heir: VirtualNode, reign: number, forMs: number): void {
     const { nodes, scheduler } = this.#world;
@@ -196,7 +217,7 @@ export class Nemesis {
     look();
   }
 
-  /** In both directions. */
+  /** Returns all links to and from the node. */
   #linksOf(node: VirtualNode): LinkName[] {
     const others = this.#world.nodes.filter((other) => other !== node);
     return others.flatMap(({ id }): LinkName[] => [

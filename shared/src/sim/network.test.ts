@@ -3,7 +3,7 @@ import { seedRandom } from '../core/index.js';
 import { type NetworkConditions, perfectNetwork, VirtualNetwork } from './network.js';
 import { Scheduler } from './scheduler.js';
 
-/** A network of three, what arrived, and what was lost. A frame is one number. */
+/** Creates a three-node network that records delivered and lost frames. Each frame is one byte. */
 function world(conditions: Partial<NetworkConditions> = {}) {
   const scheduler = new Scheduler();
   const arrived: { from: string; to: string; frame: number; atMs: number }[] = [];
@@ -33,15 +33,15 @@ function world(conditions: Partial<NetworkConditions> = {}) {
 
 const many = 200;
 
-describe('the virtual network', () => {
-  test('delivers each frame once, after a while', () => {
+describe('VirtualNetwork', () => {
+  test('delivers each frame once, after a delay', () => {
     const { send, arrived, run } = world();
     send(1);
     expect(run()).toEqual([1]);
     expect(arrived[0]?.atMs).toBeGreaterThan(0);
   });
 
-  test('loses and doubles frames as often as it is told, and tells of each loss', () => {
+  test('drops and duplicates frames as configured and reports each loss', () => {
     const { send, run, lost } = world({ lossChance: 0.25, duplicateChance: 0.25 });
     for (let frame = 0; frame < many; frame++) send(frame);
     const arrived = run();
@@ -51,20 +51,20 @@ describe('the virtual network', () => {
     expect(arrived.length).toBeGreaterThan(once.size);
   });
 
-  test('lets frames that straggle be overtaken', () => {
+  test('lets later frames overtake stragglers', () => {
     const { send, run } = world({ straggleChance: 0.2 });
     for (let frame = 0; frame < many; frame++) send(frame);
     const arrived = run();
     expect(arrived.toSorted((a, b) => a - b)).not.toEqual(arrived);
   });
 
-  test('lets no frame overtake another where links are ordered', () => {
+  test('keeps frames in order on ordered links', () => {
     const { send, run } = world({ straggleChance: 0.2, isOrdered: true });
     for (let frame = 0; frame < many; frame++) send(frame);
     expect(run()).toEqual(Array.from({ length: many }, (_, frame) => frame));
   });
 
-  test('has links that are worse than others', () => {
+  test('gives links different loss rates', () => {
     const { send, lost, run } = world({ lossChance: 0.3 });
     for (const from of ['a', 'b', 'c']) {
       for (const to of ['a', 'b', 'c']) for (let i = 0; i < many; i++) if (from !== to) send(1, from, to);
@@ -76,7 +76,7 @@ describe('the virtual network', () => {
     expect(Math.max(...counts)).toBeGreaterThan(2 * Math.min(...counts));
   });
 
-  test('takes what is under way on a link that is cut, in that direction alone', () => {
+  test('drops frames in transit on a cut link, in that direction only', () => {
     const { network, send, run, lost } = world();
     send(1);
     send(2, 'b', 'a');
@@ -85,7 +85,7 @@ describe('the virtual network', () => {
     expect(lost).toEqual(['a>b 1: cut']);
   });
 
-  test('mends a link when the last of its cuts is taken back', () => {
+  test('restores a link when its last cut is removed', () => {
     const { network, send, run } = world();
     network.cut('a', 'b');
     network.cut('a', 'b');
@@ -97,7 +97,7 @@ describe('the virtual network', () => {
     expect(run()).toEqual([1]);
   });
 
-  test('delivers nothing over a clogged link, and then everything in its order at once', () => {
+  test('buffers frames on a clogged link and then delivers them at once, in order', () => {
     const { network, send, arrived, at, run } = world();
     network.clog('a', 'b');
     at(0, () => send(1));
@@ -109,7 +109,7 @@ describe('the virtual network', () => {
     expect(arrived.filter(({ to }) => to === 'b').map(({ atMs }) => atMs)).toEqual([500, 500, 500]);
   });
 
-  test('keeps only so much on a clogged link', () => {
+  test("drops frames beyond a clogged link's capacity", () => {
     const { network, send, at, run, lost } = world();
     network.clog('a', 'b');
     for (let i = 0; i < 10_005; i++) send(1);
@@ -118,7 +118,7 @@ describe('the virtual network', () => {
     expect(lost).toEqual(Array<string>(5).fill('a>b 1: overflow'));
   });
 
-  test('says of a frame that met nobody that it is lost', () => {
+  test('reports a frame to a node that is down as lost', () => {
     const { down, send, run, lost } = world();
     down.add('b');
     send(1);
@@ -126,7 +126,7 @@ describe('the virtual network', () => {
     expect(lost).toEqual(['a>b 1: no-link']);
   });
 
-  test('is perfect once it is healed, and what was clogged arrives', () => {
+  test('removes all faults on heal and delivers the buffered frames', () => {
     const { network, send, at, run, lost } = world({ lossChance: 1 });
     network.cut('b', 'c');
     send(1);

@@ -3,15 +3,15 @@ import { isBetweenHosts } from '../wire/index.js';
 import { between } from './draw.js';
 import type { Scheduler } from './scheduler.js';
 
-/** How the virtual network treats each frame. Chances from 0 to 1, times in ms. */
+/** The fault model of the virtual network. Probabilities are from 0 to 1 and times are in ms. */
 export type NetworkConditions = {
   readonly lossChance: number;
   readonly duplicateChance: number;
   readonly delayMinMs: number;
   readonly delayMaxMs: number;
-  /** Chance that a frame takes ten times as long, so that later ones overtake it. */
+  /** Probability that a frame takes ten times as long, so that later frames overtake it. */
   readonly straggleChance: number;
-  /** No frame overtakes another of the same link, as on a data channel. */
+  /** If set, frames on a link stay in order, as on a data channel. */
   readonly isOrdered?: true;
 };
 
@@ -23,43 +23,52 @@ export const perfectNetwork: NetworkConditions = {
   straggleChance: 0,
 };
 
-/** Why a frame was not delivered: by chance, by a cut, because nobody was there, or for want of room. */
+/**
+ * The reason why a frame was not delivered: random loss, a cut link, a receiver that is down, or a full
+ * buffer.
+ */
 export type FrameLoss = 'drop' | 'cut' | 'no-link' | 'overflow';
 
-/** Frames that a clogged link keeps; more are lost, as in a full send buffer. */
+/** Maximum number of frames that a clogged link buffers. Further frames are dropped. */
 const cloggedFramesMax = 10_000;
 
-/** One direction between two nodes. */
+/** A directed link between two nodes. */
 type Link = {
-  /** Faults of the same link may overlap: how many cuts and clogs it has. */
+  /** Number of active cuts and (below) clogs. They are counted because faults can overlap. */
   cuts: number;
   clogs: number;
   readonly held: Uint8Array[];
-  /** Frames that were given to it so far. */
+  /** Number of frames sent on the link so far. */
   sent: number;
-  /** When the last of those arrives that keep their order. */
+  /** Arrival time of the latest ordered frame. */
   lastAtMs: number;
-  /** How much worse or better than the others it is: what conditions of all links are multiplied with, 0 to 2. */
+  /** A factor from 0 to 2 that scales this link's loss probability and delay. */
   readonly quality: number;
 };
 
 export type NetworkOptions = {
   readonly scheduler: Scheduler;
   readonly random: RandomState;
-  /** For what hosts say to hosts, so that what Processes go through in a seed does not depend on it; `random` without it. */
+  /**
+   * A separate generator for runtime-to-runtime frames, so that they do not change what processes experience
+   * in a seed. Defaults to `random`.
+   */
   readonly besideRandom?: RandomState;
   readonly nodes: readonly NodeId[];
-  /** Answers false when the frame found nobody, or no room. */
+  /** Returns false if the receiver is down or its buffer is full. */
   readonly deliver: (from: NodeId, to: NodeId, frame: Uint8Array) => boolean;
   readonly onCutsChange: () => void;
   readonly onLoss: (from: NodeId, to: NodeId, frame: Uint8Array, why: FrameLoss) => void;
 };
 
-/** Links between the nodes of one world. Frames may be lost, doubled, delayed, overtaken, held back; all go one way. */
+/**
+ * Simulates the directed links between nodes. Frames may be lost, duplicated, delayed, reordered or held
+ * back.
+ */
 export class VirtualNetwork {
   conditions: NetworkConditions = perfectNetwork;
   readonly #options: NetworkOptions;
-  /** Says which links are cut, in the place of the cuts that there are; null for those. */
+  /** If set, decides which links are cut in place of the regular cuts. */
   #cutInstead: ((from: NodeId, to: NodeId) => boolean) | null = null;
   readonly #links = new Map<NodeId, Map<NodeId, Link>>();
 
@@ -74,7 +83,7 @@ export class VirtualNetwork {
     }
   }
 
-  /** One more node, with links to and from all others. */
+  /** Adds a node with links to and from all others. */
   join(node: NodeId): void {
     const { besideRandom = this.#options.random } = this.#options;
     const own = new Map<NodeId, Link>();
@@ -101,7 +110,7 @@ export class VirtualNetwork {
     this.#options.onCutsChange();
   }
 
-  /** Takes one cut back. */
+  /** Removes one cut from a link. */
   mend(from: NodeId, to: NodeId): void {
     const link = this.#link(from, to);
     link.cuts = Math.max(0, link.cuts - 1);
@@ -112,24 +121,26 @@ export class VirtualNetwork {
     return this.#cutInstead?.(from, to) ?? this.#link(from, to).cuts > 0;
   }
 
-  /** Whether each hears the other. */
+  /** Returns whether neither direction between two nodes is cut. */
   isWhole(a: NodeId, b: NodeId): boolean {
     return a === b || !(this.isCut(a, b) || this.isCut(b, a));
   }
 
-  /** Until it is called with null, `isCut` alone says which links are cut, and none is clogged; then all cuts are as they were. */
+  /**
+   * Unclogs all links and lets `isCut` alone decide which are cut. Passing null restores the regular cuts.
+   */
   cutInstead(isCut: ((from: NodeId, to: NodeId) => boolean) | null): void {
     this.#cutInstead = isCut;
     if (isCut !== null) this.#unclogAll();
     this.#options.onCutsChange();
   }
 
-  /** How many frames were given to a link so far, lost ones among them. */
+  /** Returns the number of frames sent on a link so far, including lost ones. */
   sent(from: NodeId, to: NodeId): number {
     return this.#link(from, to).sent;
   }
 
-  /** The link delivers nothing until it is unclogged, and then everything at once. */
+  /** Makes the link buffer all frames until it is unclogged, when they are delivered at once. */
   clog(from: NodeId, to: NodeId): void {
     this.#link(from, to).clogs += 1;
   }
@@ -141,7 +152,7 @@ export class VirtualNetwork {
     for (const frame of link.held.splice(0)) this.#arrive(link, from, to, frame);
   }
 
-  /** Mends and unclogs every link, and makes the conditions perfect. */
+  /** Removes all cuts and clogs and makes the network perfect. */
   heal(): void {
     this.conditions = perfectNetwork;
     this.#cutInstead = null;
@@ -184,7 +195,7 @@ export class VirtualNetwork {
 
   #arrive(link: Link, from: NodeId, to: NodeId, frame: Uint8Array): void {
     const { deliver, onLoss } = this.#options;
-    // A cut takes what is under way, too.
+    // A cut also drops the frames in transit.
     if (this.isCut(from, to)) onLoss(from, to, frame, 'cut');
     else if (link.clogs === 0) {
       if (!deliver(from, to, frame)) onLoss(from, to, frame, 'no-link');

@@ -33,10 +33,12 @@ import { Machine } from './machine.js';
 import { oracle } from './oracle.js';
 import type { Scheduler } from './scheduler.js';
 
-/** How long an instance's try to get a link lasts until it has failed, unless a world says otherwise, ms. */
+/** Default time after which a connection attempt fails, in ms. */
 export const linkTryMs = 1_000;
 
-/** Turns that a machine that stands still keeps; frames beyond are lost, as in a full socket buffer. */
+/**
+ * Maximum number of turns queued on a frozen machine. Further frames are dropped, as by a full socket buffer.
+ */
 const turnsMax = 20_000;
 
 export type VirtualNodeOptions = {
@@ -44,19 +46,22 @@ export type VirtualNodeOptions = {
   readonly seed: number;
   readonly scheduler: Scheduler;
   readonly spec: (node: NodeId) => RunSpec;
-  /** How this node lies; null for the truth. */
+  /** The node's Byzantine behaviour, or null if it is correct. */
   readonly liar?: LiarSpec | null;
   readonly flushMs: () => number;
-  /** How long a try to get a link lasts until it has failed; 0: it fails at once, as where the page knows that nobody is there. */
+  /**
+   * Time after which a connection attempt fails. With 0 it fails immediately, as when a page knows that the
+   * peer is absent.
+   */
   readonly linkTryMs?: number;
   readonly send: (to: NodeId, frame: Uint8Array) => void;
-  /** Whether some frames are no honest node's: that they can't be read is no failure then. */
+  /** Whether a hostile client is present, in which case unparsable frames are not failures. */
   readonly hearsHostile?: boolean;
-  /** Whether another node may ask this one for other voters or another leader. */
+  /** Returns whether another node may request a change of voters or leader. */
   readonly isAdministrator?: (node: NodeId) => boolean;
   /** The nodes that have a server. Defaults to the initial voters. */
   readonly servers?: readonly NodeId[];
-  /** This node holds two statements of one signer that exclude each other. */
+  /** Called when this node holds two conflicting statements from one signer. */
   readonly onEvidence?: (node: NodeId, contradiction: Contradiction) => void;
   readonly onStep: (
     node: NodeId,
@@ -65,19 +70,19 @@ export type VirtualNodeOptions = {
     event: ProcessEvent<unknown>,
     effects: readonly Effect<unknown>[],
   ) => void;
-  /** A write failed, as its disk was told to; the node has crashed. */
+  /** Called after an injected write failure has crashed the node. */
   readonly onDiskFailure: (node: NodeId) => void;
-  /** The host ended itself for a reason of its own: a rule of its code that broke. */
+  /** Called when the runtime fails for any other reason, such as a failed assertion. */
   readonly onFailure: (node: NodeId, why: string, cause: Error) => void;
-  /** It has started or crashed. */
+  /** Called when the node starts or crashes. */
   readonly onLife: () => void;
-  /** Its client tells its users something unasked. */
+  /** Called when the node's client has a notification for its users. */
   readonly onNotice?: (notice: Notice) => void;
-  /** The host's trace; null where nobody reads it. */
+  /** Receives the runtime's trace. Null disables tracing. */
   readonly onTrace: ((events: readonly TraceEvent[]) => void) | null;
 };
 
-/** One machine of the world: a disk that outlives its hosts, and the production host while it is up. */
+/** A simulated node: a disk that survives crashes and, while the node is up, the production `Runtime`. */
 export class VirtualNode {
   readonly id: NodeId;
   readonly disk: MemoryDisk;
@@ -85,7 +90,7 @@ export class VirtualNode {
   readonly #options: VirtualNodeOptions;
   readonly #peersUp = new Set<NodeId>();
   readonly #linkRequests = new LinkRequests();
-  /** Who has asked what in this life, for a host that goes on from an image. */
+  /** The callbacks of this incarnation's requests, for reattaching after a checkpoint is restored. */
   readonly #asked = new Map<RequestId, (answer: RequestAnswer) => void>();
   #host: Host | null = null;
   #clock: LabClock | undefined;
@@ -95,7 +100,7 @@ export class VirtualNode {
   #pausedUntilMs = 0;
   /** Whether `pause` has paused this incarnation. */
   #isPausedAlone = false;
-  /** What the run's controls last set here. It outlives a crash, as it does in a tab. */
+  /** The latest settings from the run's controls. They survive a crash, as they do in a tab. */
   #controls = { speed: 1, isPaused: false };
   #clockRate = 1;
   #clockOffsetMs = 0;
@@ -117,12 +122,12 @@ export class VirtualNode {
     return this.#host !== null;
   }
 
-  /** It is down, and never comes back. */
+  /** Whether the node has been removed permanently. */
   get gone(): boolean {
     return this.#gone;
   }
 
-  /** Names the time from its last start to its next crash; null while it is down. */
+  /** The name of the current incarnation, or null while the node is down. */
   get life(): string | null {
     return this.#host === null ? null : `${this.id}.${this.#life}`;
   }
@@ -131,12 +136,12 @@ export class VirtualNode {
     return this.#host;
   }
 
-  /** Its own clock, in the run that it takes part in; undefined while it is down. */
+  /** The node's local clock in its run, or undefined while the node is down. */
   get clock(): LabClock | undefined {
     return this.#host === null ? undefined : this.#clock;
   }
 
-  /** Starts a new host on the disk as it is. A node that is up, or gone for good, stays as it is. */
+  /** Starts a new runtime on the existing disk. Does nothing if the node is up or permanently removed. */
   start(): void {
     if (this.#host !== null || this.#gone) return;
     const { id, spec, liar = null, onLife } = this.#options;
@@ -154,16 +159,19 @@ export class VirtualNode {
     onLife();
   }
 
-  /** All that its host holds, as bytes; null while it is down, goes on, or is not quiet yet. */
+  /** Returns a checkpoint of the runtime, or null unless it is up, paused and idle. */
   image(): Uint8Array | null {
     return this.#host && imageOf(this.#host);
   }
 
-  /** Another host goes on from an image that was taken at this very moment. The one before it stands still, and nothing calls it any more. */
+  /**
+   * Replaces the runtime with one restored from a checkpoint taken at this instant. The old runtime stays
+   * paused and is never called again.
+   */
   takeUp(bytes: Uint8Array): void {
     const { id, spec } = this.#options;
     const { run, protocol } = spec(id);
-    // The world has answered what its instances have asked for.
+    // The old runtime has no pending operations, so it can simply be dropped.
     this.#host = null;
     const image = readImage(bytes);
     const host = new Host({ ...this.#hostOptions(), self: image.self, life: image.life });
@@ -190,7 +198,7 @@ export class VirtualNode {
       },
       wallMs: () => scheduler.nowMs,
       onTrace,
-      // At once: a crash takes with it what has not been handed on.
+      // Flush immediately, because a crash discards unflushed events.
       traceEveryMs: 0,
       traceLimits: everything,
       onFailure: (why, cause) => this.#onFailure(why, cause),
@@ -205,13 +213,13 @@ export class VirtualNode {
     };
   }
 
-  /** This node's end of a link has come up or ended; a node that is down has none. */
+  /** Notifies the node that a link went up or down. Ignored while the node is down. */
   link(peer: NodeId, up: boolean): void {
     if (this.#host === null) return;
     this.machine.turn(() => this.#linked(peer, up));
   }
 
-  /** The process is gone, and with it what had not reached the disk, save the first `survivingWrites` of it. */
+  /** Crashes the node. Pending writes are lost, except for the first `survivingWrites`. */
   crash(survivingWrites = 0): void {
     this.#host?.close();
     this.#host = null;
@@ -223,14 +231,14 @@ export class VirtualNode {
     this.#options.onLife();
   }
 
-  /** It crashes and never comes back; `isDiskLost` empties its disk. */
+  /** Crashes the node permanently, and erases its disk if `isDiskLost` is set. */
   leave(isDiskLost: boolean): void {
     this.#gone = true;
     this.crash();
     if (isDiskLost) this.disk.lose();
   }
 
-  /** Answers false for a frame that a machine which stands still has no room for. */
+  /** Queues a frame. Returns false if the node is down or its queue is full. */
   receive(from: NodeId, frame: Uint8Array): boolean {
     if (this.#host === null || this.machine.waiting >= turnsMax) return false;
     this.machine.turn(() => this.#host?.receive(from, frame));
@@ -251,7 +259,7 @@ export class VirtualNode {
     }, stopped);
   }
 
-  /** Makes an administrator's request here; `stopped` where the node is down. */
+  /** Submits an administrator's request, which fails with `stopped` if the node is down. */
   control(action: ControlAction, run: string, done: (answer: RequestAnswer) => void): void {
     const stopped = (): void => done({ ok: false, error: 'stopped' });
     this.machine.turn(() => {
@@ -264,19 +272,22 @@ export class VirtualNode {
     if (request !== null) this.#asked.set(request, done);
   }
 
-  /** The next flush fails, and with it the host; `crashed` is called then. Forgotten when the node crashes before. */
+  /**
+   * Makes the next flush fail, which crashes the node and then calls `crashed`. Cancelled if the node crashes
+   * first.
+   */
   failNextWrite(survivingWrites: number, crashed: () => void): void {
     if (this.#host === null) return;
     this.#afterDiskFailure = crashed;
     this.disk.failNext(survivingWrites);
   }
 
-  /** No flush completes before `untilMs` of the world's time. */
+  /** Prevents any flush from completing before `untilMs` of simulated time. */
   stallDisk(untilMs: number): void {
     this.#stalledUntilMs = Math.max(this.#stalledUntilMs, untilMs);
   }
 
-  /** The lab's pause, until `untilMs` of the world's time. */
+  /** Pauses the runtime until `untilMs` of simulated time. */
   pause(untilMs: number): void {
     if (this.#host === null) return;
     this.#pausedUntilMs = Math.max(this.#pausedUntilMs, untilMs);
@@ -301,7 +312,10 @@ export class VirtualNode {
     });
   }
 
-  /** The clock runs at `rate` until `untilMs` of the world's time; lives that begin meanwhile begin `offsetMs` ahead. */
+  /**
+   * Runs the clock at `rate` until `untilMs` of simulated time. Incarnations that start in the meantime begin
+   * `offsetMs` ahead.
+   */
   driftClock(rate: number, offsetMs: number, untilMs: number): void {
     this.#clockRate = rate;
     this.#clockOffsetMs = offsetMs;
@@ -316,7 +330,7 @@ export class VirtualNode {
     this.machine.turn(() => this.clock?.move(byMs));
   }
 
-  /** Nothing is wrong with it any more but what it went through; one that is down starts, unless it is gone for good. */
+  /** Ends all of the node's faults and starts it if it is down, unless it was removed permanently. */
   heal(): void {
     this.disk.mend();
     this.#stalledUntilMs = 0;
@@ -332,7 +346,7 @@ export class VirtualNode {
         this.#options.send(to, frame);
         return true;
       },
-      // Every link of this world comes up by itself when it can: a try is to wait for it.
+      // Simulated links come up automatically, so connecting only means waiting for the link.
       connect: (peer, owner, done) => {
         if (this.#host === null) return;
         const { scheduler, linkTryMs: lastsMs = linkTryMs } = this.#options;
@@ -344,7 +358,7 @@ export class VirtualNode {
           }),
         );
       },
-      // And stays up: an overlay's choice of links is a matter of what it sends.
+      // Links also stay up. An overlay's topology shows only in where it sends messages.
       disconnect: (peer, owner) => this.#linkRequests.drop(peer, owner),
     };
   }
@@ -362,7 +376,7 @@ export class VirtualNode {
   }
 
   #onFailure(why: string, cause: Error): void {
-    // The only faults of input and output in this world are those that a disk was told to have.
+    // The only I/O errors in a simulation are injected ones.
     const isDisk = cause instanceof DiskError && cause.code === 'io';
     this.crash();
     if (!isDisk) return this.#options.onFailure(this.id, why, cause);
@@ -370,7 +384,7 @@ export class VirtualNode {
     this.#afterDiskFailure?.();
   }
 
-  /** A frozen tab hears of it when it thaws. */
+  /** A frozen node applies the change when it thaws. */
   #setPaused(paused: boolean): void {
     this.machine.turn(() => {
       if (this.#isPausedAlone === paused) return;
@@ -392,7 +406,7 @@ export class VirtualNode {
   }
 }
 
-/** How a node of a world takes part: all may ask, and all but guests have a server. */
+/** Builds the `RunSpec` of a simulated node. Every node has a client, and all but guests have a server. */
 export function specOf(
   run: string,
   protocol: AnyProtocol,

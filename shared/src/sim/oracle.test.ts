@@ -19,8 +19,8 @@ function holds(signer: string, what: Uint8Array, signature: Uint8Array): boolean
   return valid;
 }
 
-describe('ideal signatures', () => {
-  it('are their signer’s, of the very bytes that were signed', () => {
+describe('idealised signatures', () => {
+  it('verify only for the same signer and the same bytes', () => {
     const signature = signed('a', bytes);
     expect(holds('a', bytes, signature)).toBe(true);
     expect(holds('b', bytes, signature)).toBe(false);

@@ -2,8 +2,8 @@ import { equalBytes, type NodeId } from '../core/index.js';
 import type { Crypto } from '../host/index.js';
 
 /**
- * Ideal signatures: what a node signed with its own port is its signature of exactly these bytes, and nobody else has a port
- * that makes it. A keyed hash that is fast rather than strong: nothing in a simulated world looks for collisions.
+ * Returns idealised signatures for one node, which only that node's port can produce. Uses a fast keyed hash
+ * instead of a secure one, because nothing in a simulation searches for collisions.
  */
 export function oracle(self: NodeId): Crypto {
   return {

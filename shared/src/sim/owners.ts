@@ -11,37 +11,44 @@ import { around } from './draw.js';
 import type { VirtualNode } from './node.js';
 import { simulatedRun, type World } from './world.js';
 
-/** Users of this kind in a run, and how long they think between two commands. */
+/** Maximum number of these users in a run, and (below) their mean think time between commands. */
 const usersMax = 3;
 const thinkMs = 60;
-/** How long they may be silent, at most. */
+/** Maximum session timeout that the users request. */
 const sessionMsMax = 1_500;
-/** How long they may be silent once nothing is wrong: a client may still ask wrong servers first, and wait long for each. */
+/**
+ * Session timeout after the faults have ended. Long, because a client may still try several wrong servers and
+ * time out on each.
+ */
 const calmSessionMs = 6_000;
-/** Paths whose values they change and watch; nobody deletes them, so that versions only rise. */
+/**
+ * Number of paths that the users change and watch. The paths are never deleted, so their versions only
+ * increase.
+ */
 const watchedMax = 3;
-/** Entries that one life of a node owns at most. */
+/** Maximum number of ephemeral entries per incarnation. */
 const ownedMax = 4;
 
 type Watch = { readonly path: string; readonly version: number };
 
-/** What the users of one life of a node were answered and told. */
+/** The results and notifications that the users of one incarnation have received. */
 type Life = {
-  /** Begins the names of its ephemeral entries. */
+  /** The path prefix of its ephemeral entries. */
   readonly name: string;
-  /** Watches that are set and were not told of, by the entry that set each. */
+  /** The watches that have not fired yet, by the index of the entry that set them. */
   readonly watches: Map<number, Watch>;
   readonly told: Set<number>;
-  /** The entry of the last event. */
+  /** The log index of the last watch event. */
   lastFired: number;
   readonly owned: Set<string>;
-  /** It owns something, and nothing has been wrong since. */
+  /** Whether the session owns an entry created after the faults ended, and so must not expire. */
   keepsAll: boolean;
 };
 
 /**
- * Users who watch and own things in the store. Each is told once of a change, in order, and before it is answered with what has changed; its
- * ephemeral entries are there until it hears that it has lost them, and gone soon after it has.
+ * Simulates users of watches and ephemeral entries, and checks their guarantees. Each watch fires once, in
+ * order, and before any result that shows the change. An ephemeral entry exists until its owner is notified
+ * that the session expired, and is deleted soon afterwards.
  */
 export class Owners {
   readonly #world: World;
@@ -51,7 +58,10 @@ export class Owners {
   #active = true;
   #isCalm = false;
 
-  /** `areMissed`: who has gone is missed in time, since leaders last for as long as sessions may be silent. */
+  /**
+   * `expectsExpiry` is true if leaders stay in office long enough for the sessions of crashed nodes to
+   * expire.
+   */
   constructor(world: World, random: RandomState, areMissed: boolean) {
     this.#world = world;
     this.#areMissed = areMissed;
@@ -65,7 +75,9 @@ export class Owners {
     this.#active = false;
   }
 
-  /** For a while nothing happens to a healed cluster: who has a new entry then keeps it. */
+  /**
+   * Runs the healed cluster for longer than a session timeout and checks that newly created entries survive.
+   */
   watchCalm(): void {
     this.#isCalm = true;
     for (const node of this.#world.remaining)
@@ -74,7 +86,10 @@ export class Owners {
     this.#world.run(this.#world.scheduler.nowMs + 1.25 * calmSessionMs, Number.POSITIVE_INFINITY);
   }
 
-  /** Whether a list of all entries that are owned holds those of nodes that run alone: the others' time is over. */
+  /**
+   * Returns whether all listed ephemeral entries belong to running incarnations, meaning that the other
+   * sessions have expired.
+   */
   isSettled(paths: readonly string[]): boolean {
     if (!this.#areMissed) return true;
     const running = this.#world.nodes.flatMap(({ life }) => (life === null ? [] : [this.#lifeOf(life).name]));
@@ -118,7 +133,7 @@ export class Owners {
   #ask(node: VirtualNode, command: Command, done: () => void): void {
     const asking = node.life;
     const wasCalm = this.#isCalm;
-    // In the log's order its own entries are there: a leader of the past may not know them yet.
+    // Read own entries through the log, because a deposed leader may not have them yet.
     const isOwn = command.path.startsWith('/owned/');
     const kind = command.op === 'get' && !isOwn ? 'read' : 'propose';
     node.request(kind, encodeOperation(command), simulatedRun, (answer) => {
@@ -136,16 +151,17 @@ export class Owners {
       life.keepsAll = wasCalm;
     } else if (result.op === 'watch' && result.of === 'value') {
       const { index, version } = result;
-      // Each command says anew for how long the session may be silent: one from before the calm may come after it, and make that short.
+      // Every command sets the session timeout, so one issued during the faults may commit later and shorten
+      // it.
       life.keepsAll &&= wasCalm;
       if (!life.told.has(index)) life.watches.set(index, { path, version });
     } else if (result.op === 'get' || result.op === 'put') {
       const { version } = result;
       const late = [...life.watches.values()].find((watch) => watch.path === path && watch.version < version);
       if (late !== undefined)
-        this.#fell('event-first', node, `it hears of version ${version} of ${path}, and its watch is silent`);
+        this.#fell('event-first', node, `it received version ${version} of ${path} before its watch fired`);
       if (version === 0 && life.owned.has(path))
-        this.#fell('owned-stays', node, `its entry ${path} is gone, and nobody has told it`);
+        this.#fell('owned-stays', node, `its entry ${path} was deleted without a notification`);
     }
   }
 
@@ -154,15 +170,15 @@ export class Owners {
     const life = this.#lifeOf(node.life);
     if (notice.kind === 'session-expired') {
       if (life.keepsAll)
-        this.#fell('session-lives', node.id, 'its session expired, though nothing was wrong');
+        this.#fell('session-lives', node.id, 'its session expired although there were no faults');
       life.watches.clear();
       life.owned.clear();
       return;
     }
     const { watch, index } = notice;
-    if (life.told.has(watch)) this.#fell('event-once', node.id, `watch ${watch} is told twice`);
+    if (life.told.has(watch)) this.#fell('event-once', node.id, `watch ${watch} fired twice`);
     if (index < life.lastFired || index <= watch)
-      this.#fell('event-once', node.id, `watch ${watch} is told of entry ${index} after ${life.lastFired}`);
+      this.#fell('event-once', node.id, `watch ${watch} fired for entry ${index} after ${life.lastFired}`);
     life.told.add(watch);
     life.watches.delete(watch);
     life.lastFired = index;
@@ -192,7 +208,7 @@ function entryOf(name: string, sessionMs: number): Command {
   return { op: 'create', path: `${name}n`, value: 0, ephemeral: true, sequential: true, sessionMs };
 }
 
-/** Null for bytes that are no result: only liars make them. */
+/** Decodes a result, or returns null for invalid bytes, which only a Byzantine node sends. */
 function resultIn(bytes: Uint8Array): CommandResult | null {
   try {
     return decodeResult(bytes);

@@ -6,7 +6,7 @@ import { drawPartition, type LinkName, type PartitionShape, partitionShapes } fr
 const names = (count: number): NodeId[] => Array.from({ length: count }, (_, i) => `n${i + 1}`);
 const anySeed = fc.integer({ min: 0, max: 0xffffffff });
 
-/** How many of the others each node still reaches in both directions, by node. */
+/** Returns, for each node, the other nodes that it still reaches in both directions. */
 function neighbours(nodes: readonly NodeId[], cuts: readonly LinkName[]): Map<NodeId, NodeId[]> {
   const isCut = (from: NodeId, to: NodeId): boolean => cuts.some(([a, b]) => a === from && b === to);
   return new Map(
@@ -17,7 +17,7 @@ function neighbours(nodes: readonly NodeId[], cuts: readonly LinkName[]): Map<No
   );
 }
 
-/** For any seed and number of nodes from `min` on: the partition of a shape, cut in both directions. */
+/** Checks a property of a two-way partition of this shape, for random seeds and at least `min` nodes. */
 function forAny(
   shape: PartitionShape,
   min: number,
@@ -33,15 +33,15 @@ function forAny(
   );
 }
 
-describe('a partition', () => {
-  test('in two leaves two sides of any size, each of them whole', () => {
+describe('samplePartition', () => {
+  test('splits the nodes into two fully connected sides of any size', () => {
     forAny('split', 2, (counts, nodes) => {
       const smaller = (counts[0] ?? 0) + 1;
       const sideOf = (others: number): boolean => others + 1 === smaller || others + 1 === nodes - smaller;
       expect(counts.every(sideOf)).toBe(true);
     });
     const nodes = names(9);
-    // Fixed seeds: of few drawn ones, all may happen to draw the same sizes.
+    // Use fixed seeds, because a few random ones might all give the same sizes.
     const sizes = Array.from({ length: 100 }, (_, seed) => {
       const reached = neighbours(nodes, drawPartition(seedRandom(seed), nodes, 'split', false));
       return Math.min(...[...reached.values()].map((others) => others.length)) + 1;
@@ -49,13 +49,13 @@ describe('a partition', () => {
     expect([...new Set(sizes)].sort()).toEqual([1, 2, 3, 4]);
   });
 
-  test('isolates one node, and the others have one another', () => {
+  test('isolates one node and keeps the others connected', () => {
     forAny('isolated-node', 2, (counts, nodes) => {
       expect(counts).toEqual([0, ...Array<number>(nodes - 1).fill(nodes - 2)]);
     });
   });
 
-  test('takes as many as may fail from the others', () => {
+  test('separates the largest tolerated minority from the rest', () => {
     forAny('minority', 3, (counts, nodes) => {
       const minority = crashesTolerated(nodes);
       expect(counts.filter((count) => count === nodes - minority - 1).length).toBeGreaterThanOrEqual(
@@ -65,7 +65,7 @@ describe('a partition', () => {
     });
   });
 
-  test('leaves one bridge between two sides that do not see each other', () => {
+  test('leaves exactly one bridge node between two separated sides', () => {
     forAny('bridge', 3, (counts, nodes, reached) => {
       const bridges = [...reached].filter(([, others]) => others.length === nodes - 1);
       expect(bridges).toHaveLength(1);
@@ -73,13 +73,13 @@ describe('a partition', () => {
     });
   });
 
-  test('makes a ring, in which each sees two others', () => {
+  test('forms a ring in which each node reaches two neighbours', () => {
     forAny('ring', 3, (counts, nodes) => {
       expect(counts).toEqual(Array<number>(nodes).fill(2));
     });
   });
 
-  test('cuts some links and leaves others, whatever sides there are', () => {
+  test('cuts a random subset of single links', () => {
     let cut = 0;
     let left = 0;
     forAny('single-links', 3, (counts, nodes) => {
@@ -91,7 +91,7 @@ describe('a partition', () => {
     expect(left).toBeGreaterThan(100);
   });
 
-  test.each(partitionShapes)('of the shape %s goes one way or both, and cuts no link twice', (shape) => {
+  test.each(partitionShapes)('cuts a %s partition in one direction or both, and no link twice', (shape) => {
     fc.assert(
       fc.property(anySeed, fc.integer({ min: 1, max: 9 }), fc.boolean(), (seed, count, isOneWay) => {
         const cuts = drawPartition(seedRandom(seed), names(count), shape, isOneWay);

@@ -17,16 +17,19 @@ export const partitionShapes = [
   'single-links',
 ] as const;
 export type PartitionShape = (typeof partitionShapes)[number];
-/** A link in one direction. */
+/** A directed link between two nodes. */
 export type LinkName = readonly [from: NodeId, to: NodeId];
 
 /**
- * The links that a partition of a shape cuts; `isOneWay` cuts each pair in one direction alone. With `nodes` in an order
- * drawn anew:
- * - `split`: two sides of any size; `isolated-node`: one against all; `minority`: as many as may fail, against the rest
- * - `bridge`: two sides that only one node sees both of
- * - `ring`: each sees the node before it and the one after it
- * - `single-links`: any pairs
+ * Samples the links that a partition cuts. With `isOneWay`, each pair is cut in one direction only. The nodes
+ * are shuffled and then arranged by shape:
+ *
+ * - `split`: two sides of any size
+ * - `isolated-node`: one node against the rest
+ * - `minority`: as many nodes as may fail against the rest
+ * - `bridge`: two sides and one node that reaches both
+ * - `ring`: each node reaches only its two neighbours
+ * - `single-links`: random pairs
  */
 export function drawPartition(
   random: RandomState,
@@ -41,7 +44,7 @@ export function drawPartition(
   order.forEach((first, i) => {
     order.slice(i + 1).forEach((second, k) => {
       if (!separates(i, i + 1 + k)) return;
-      // Sides are apart in the same direction; links that were drawn singly, each in its own.
+      // Sides are cut in the same direction, but single links each get their own.
       const forward = shape === 'single-links' ? nextChance(random, 0.5) : towardsSecond;
       if (!isOneWay || forward) cuts.push([first, second]);
       if (!isOneWay || !forward) cuts.push([second, first]);
@@ -50,7 +53,7 @@ export function drawPartition(
   return cuts;
 }
 
-/** Whether the nodes at two places of the order, the first before the second, are apart. */
+/** Returns a predicate for whether the nodes at positions `first` < `second` are separated. */
 function separation(
   random: RandomState,
   count: number,

@@ -25,9 +25,9 @@ function known(name: string): AnyProtocol {
   return protocol;
 }
 
-/** Asks for one thing alone: what a node that remains has delivered, all that remain deliver. */
+/** Checks only agreement: a message delivered by one remaining node is delivered by all of them. */
 class Agreement implements InvariantChecker<unknown, unknown> {
-  readonly rules = [{ name: 'agreement', sentence: 'All that remain deliver the same.' }];
+  readonly rules = [{ name: 'agreement', sentence: 'All remaining nodes deliver the same messages.' }];
   readonly #delivered = new Map<NodeId, Set<string>>();
 
   afterStep(node: NodeId, _state: unknown, _event: unknown, effects: readonly Effect<unknown>[]): null {
@@ -43,7 +43,7 @@ class Agreement implements InvariantChecker<unknown, unknown> {
   }
 
   afterCrash(): void {
-    // What was delivered stays delivered.
+    // Deliveries survive a crash.
   }
 
   atQuiescence(remaining: readonly NodeId[]): Violation | null {
@@ -57,8 +57,8 @@ class Agreement implements InvariantChecker<unknown, unknown> {
 }
 
 /**
- * With links that send again and stores that nothing is dropped from, judged by agreement alone. All three vote: to who has
- * no vote nobody owes what was said before it was known.
+ * Returns the protocol with default options (retransmission, no eviction), checked only for agreement. All
+ * three nodes vote, because a non-voter is not guaranteed messages sent before it was known.
  */
 function judged(name: string): AnyProtocol {
   const protocol = known(name);
@@ -78,26 +78,26 @@ function firstFall(protocol: AnyProtocol, seeds: number, faults = swarm): SeedRe
   return null;
 }
 
-describe('where senders crash half way', () => {
+describe('senders that crash during a broadcast', () => {
   const crashes: ReadonlySet<FaultKind> = new Set(['crashes', 'loss', 'delay']);
 
-  test('best-effort broadcast leaves some nodes without what others have', () => {
+  test('violate agreement under best-effort broadcast', () => {
     expect(firstFall(judged('best-effort'), 10, crashes)).toMatchObject({ rule: 'agreement' });
   });
 
-  test('reliable broadcast does not', () => {
+  test('do not violate agreement under reliable broadcast', () => {
     expect(firstFall(judged('reliable'), 10, crashes)).toBeNull();
   });
 
-  test('nor does best effort, where nobody crashes', () => {
+  test('are the cause: best-effort broadcast keeps agreement without crashes', () => {
     expect(firstFall(judged('best-effort'), 10, new Set(['loss', 'delay', 'duplication']))).toBeNull();
   });
 });
 
-describe.each(['best-effort', 'reliable'])('a seed of %s broadcast', (name) => {
+describe.each(['best-effort', 'reliable'])('simulating %s broadcast', (name) => {
   const protocol = known(name);
 
-  test('keeps its rules under the whole swarm', () => {
+  test('keeps its invariants under all fault kinds', () => {
     const verdicts = new Set<string>();
     for (let seed = 1; seed <= 6; seed++) {
       const { verdict, acknowledged, why } = runSeed({ protocol, nodes: 5, seed, steps, faults: swarm });
@@ -108,7 +108,7 @@ describe.each(['best-effort', 'reliable'])('a seed of %s broadcast', (name) => {
     expect(verdicts).toContain('clean');
   });
 
-  test('gives the same run twice, and when its transcript is kept', () => {
+  test('gives the same run with and without a transcript', () => {
     const options = { protocol, nodes: 3, seed: 5, steps, faults: swarm };
     const report = runSeed(options);
     const transcript = new TranscriptLog();
@@ -116,7 +116,7 @@ describe.each(['best-effort', 'reliable'])('a seed of %s broadcast', (name) => {
     expect(transcript.lines().join('\n')).toMatch(/node\d +delivers node\d\/\d+\/\d+, \d+ bytes: m\d+/);
   });
 
-  test('that never hears of a write makes no progress, and says so', () => {
+  test('reports a progress violation if the protocol ignores write completions', () => {
     const deaf = withProcess(protocol, 'server', (server) => ({
       step: (state, event) => (event.type === 'persisted' ? [] : server.step(state, event)),
     }));
@@ -125,7 +125,7 @@ describe.each(['best-effort', 'reliable'])('a seed of %s broadcast', (name) => {
   });
 });
 
-test('a seed that breaks agreement is shrunk to the crash that did it', () => {
+test('shrinks a seed that violates agreement to the responsible crash', () => {
   const protocol = judged('best-effort');
   const faults: ReadonlySet<FaultKind> = new Set(['crashes', 'loss', 'delay', 'clock-jumps', 'pauses']);
   const report = firstFall(protocol, 10, faults);
@@ -137,8 +137,8 @@ test('a seed that breaks agreement is shrunk to the crash that did it', () => {
   expect([...shrunk.faults]).toContain('crashes');
 });
 
-describe('what had come true and does not hold any more', () => {
-  /** Says one after the other, each time it is asked, whether all holds, and the last one from then on. */
+describe('a liveness property that stops holding after it was met', () => {
+  /** Runs a seed whose liveness check returns these answers in turn and then repeats the last. */
   const verdictOf = (answers: readonly boolean[]): SeedReport['verdict'] => {
     let asked = 0;
     const checker: InvariantChecker<unknown, unknown> = {
@@ -156,11 +156,11 @@ describe('what had come true and does not hold any more', () => {
     return runSeed({ protocol, nodes: 3, seed: 1, steps: 100, faults: new Set() }).verdict;
   };
 
-  test('has its time to come true again, as where a new neighbour has to be told first', () => {
+  test('is accepted if it holds again in time', () => {
     expect(verdictOf([true, false, false, true])).toBe('clean');
   });
 
-  test('is a rule that fell when it never does', () => {
+  test('is a violation if it never holds again', () => {
     expect(verdictOf([true, false])).toBe('violated');
   });
 });

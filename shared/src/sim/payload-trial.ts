@@ -8,33 +8,38 @@ import { type Outcome, type Trial, violated } from './trial.js';
 import type { Load } from './workload.js';
 import { simulatedRun, type World } from './world.js';
 
-/** After all faults have ended, what must come true has come true by then: many times the longest wait between two tries. */
+/**
+ * Deadline for the liveness properties after all faults have ended. Many times the longest retry interval.
+ */
 const quiescenceMs = 300_000;
-/** How long a cluster of too few nodes is watched for a delivery that it must not make. */
+/** How long a cluster without a quorum is observed to confirm that it delivers nothing. */
 const watchingMs = 5_000;
-/** How often it is looked whether it has. */
+/** Interval at which the liveness properties are checked. */
 const lookEveryMs = 200;
-/** Once all has come true, the world goes on for so long: what comes late must not break it again for good. */
+/** Extra time to run once the properties hold, to check that late messages do not break them permanently. */
 const lateMs = 2_000;
-/** Of payloads, the shortest and the longest filling. */
+/** Maximum length of a payload's random padding. */
 const fillBytesMax = 200;
 
 /**
- * Users who give random nodes something to broadcast, or to choose from, each payload another one, so that a delivery can be told from every
- * other. Once one of them knows what was chosen, there is nothing left to propose.
+ * The workload for broadcast and single-decree protocols. Users give random nodes unique payloads to
+ * broadcast or propose. Proposals stop once any user has learned the chosen value.
  */
 export class PayloadTrial implements Trial {
   readonly #world: World;
   readonly #load: Pick<Load, 'clients' | 'thinkMs' | 'staysAtHome'>;
   readonly #random: RandomState;
   readonly #isDecision: boolean;
-  /** In half of the decisions each user asks once: what a crash interrupts, nobody comes upon by asking again. */
+  /**
+   * In half of the single-decree runs each user proposes only once, so that retries cannot hide a proposal
+   * that a crash left unfinished.
+   */
   readonly #asksOnce: boolean;
   #active = true;
   #operations = 0;
   #acknowledged = 0;
 
-  /** Its users begin at `fromMs`. */
+  /** The users start at `fromMs`. */
   constructor(
     world: World,
     load: Load,
@@ -66,8 +71,9 @@ export class PayloadTrial implements Trial {
   }
 
   /**
-   * Of a broadcast, one more at every remaining node must be taken on, all at once; then all is awaited that the protocol promises, and again
-   * after a last one that goes alone. Of a decision, what was under way must come to its end without anybody asking; then one asks, then all.
+   * Checks liveness after healing. For a broadcast, every remaining node broadcasts concurrently and then one
+   * node broadcasts alone, and the protocol's guarantees must hold after each round. For a decision, pending
+   * proposals must first finish unprompted, then one node proposes, then all.
    */
   judge(budget: FaultBudget, _done: readonly FaultAction[]): Outcome {
     const world = this.#world;
@@ -87,7 +93,10 @@ export class PayloadTrial implements Trial {
     return { verdict: 'clean', rule: null, why: '' };
   }
 
-  /** Once these have asked for one thing more: null where all has come true, else what has not. */
+  /**
+   * Submits one more request at each node. Returns null if all are answered and the liveness properties hold,
+   * or else the failing outcome.
+   */
   #awaitAnswers(nodes: readonly VirtualNode[]): Outcome | null {
     const answered = this.#insistAt(nodes);
     const open = this.#awaitPromises(() => answered() === nodes.length);
@@ -105,7 +114,10 @@ export class PayloadTrial implements Trial {
     );
   }
 
-  /** Asks each of these until it answers. Answers with what tells how many have. */
+  /**
+   * Submits a request at each node and retries until it is answered. Returns a function that gives the number
+   * answered.
+   */
   #insistAt(nodes: readonly VirtualNode[]): () => number {
     let answered = 0;
     for (const node of nodes) {
@@ -116,7 +128,7 @@ export class PayloadTrial implements Trial {
     return () => answered;
   }
 
-  /** Answers with what has not come true in time, or null. */
+  /** Waits for the liveness properties. Returns the one that is not met in time, or null. */
   #awaitPromises(mayBegin: () => boolean): Violation | null {
     const world = this.#world;
     const endMs = world.scheduler.nowMs + quiescenceMs;
@@ -124,7 +136,7 @@ export class PayloadTrial implements Trial {
       this.#runFor(lookEveryMs);
       if (!mayBegin() || world.atQuiescence() !== null) continue;
       this.#runFor(lateMs);
-      // A new neighbour may keep what this node has yet to get: that is over soon, or it never is.
+      // The properties may lapse briefly while a new neighbour has a message that this node still lacks.
       if (world.atQuiescence() === null) break;
     }
     return world.fallen === null ? world.atQuiescence() : null;
@@ -133,7 +145,7 @@ export class PayloadTrial implements Trial {
   #runFor(forMs: number): void {
     const world = this.#world;
     const untilMs = world.scheduler.nowMs + forMs;
-    // Time goes on to there even when nothing is due then.
+    // Advance time even if no event is due.
     world.scheduler.schedule(forMs, () => undefined);
     world.run(untilMs, Number.POSITIVE_INFINITY);
   }
@@ -168,12 +180,12 @@ export class PayloadTrial implements Trial {
     this.#operations += 1;
     const number = this.#operations;
     const payload = encodeValue(`m${number}${'.'.repeat(nextInt(this.#random, 0, fillBytesMax))}`);
-    this.#tell(node, `asks to ${this.#isDecision ? 'have chosen' : 'broadcast'} m${number}`);
+    this.#tell(node, `asks to ${this.#isDecision ? 'propose' : 'broadcast'} m${number}`);
     node.request('propose', payload, simulatedRun, (answer) => {
       if (answer.ok) this.#acknowledged += 1;
       this.#tell(
         node,
-        `m${number} is ${answer.ok ? (this.#isDecision ? 'answered' : 'taken on') : `refused: ${answer.error}`}`,
+        `m${number} is ${answer.ok ? (this.#isDecision ? 'answered' : 'accepted') : `refused: ${answer.error}`}`,
       );
       done(answer.ok);
     });

@@ -10,27 +10,34 @@ import {
 } from '../core/index.js';
 import type { VirtualNode } from './node.js';
 
-/** As much of a client's requests as this rule asks for, whatever the protocol. */
+/** The protocol-independent part of a client request message that this checker needs. */
 type Requests = {
   readonly type: 'clientRequests';
   readonly requests: readonly { readonly mode: string; readonly body: Uint8Array }[];
 };
 
 /**
- * Watches how servers answer linearizable reads: from all that any of them knew to be committed when the read came, and alone only while
- * no newer leader is there. Clocks must keep to the protocol's bound.
+ * Checks linearizable reads. A server must read at an index that includes everything committed anywhere when
+ * the read arrived, and may hold a lease only while no newer leader exists. Assumes that clocks stay within
+ * the protocol's bound.
  */
 export class ReadWatch {
   readonly #holdsLease: AnyProtocol['rules']['holdsLease'];
   readonly #standing: (state: unknown) => Standing;
-  /** By the read's own bytes, which a server keeps until it asks its store. */
+  /**
+   * The commit index when each read arrived, keyed by the read's buffer, which a server keeps until it
+   * queries its store.
+   */
   readonly #committedBefore = new WeakMap<Uint8Array, number>();
-  /** How long each node had slept when it last stepped in this life: what it believed before it slept, it will not act on. */
+  /**
+   * Each node's total sleep time at its last step. A node that has slept since then will discard its lease
+   * before using it.
+   */
   readonly #sleptMs = new Map<NodeId, number>();
   #committed = 0;
 
   constructor({ rules, instances, bears }: AnyProtocol, options: unknown) {
-    // Leases alone rest on clocks.
+    // Only leases depend on clocks.
     this.#holdsLease = bears.clocks?.(options) ? rules.holdsLease : undefined;
     const server = instances[serverInstance]?.process;
     this.#standing = (state) => {
@@ -45,7 +52,7 @@ export class ReadWatch {
     effects: readonly Effect<unknown>[],
   ): Violation | null {
     if (event.type === 'deliver' && isRequests(event.message)) {
-      // A client beside its server repeats the very same bytes: the first copy counts.
+      // A client on the same node retries with the same buffer, so keep the first arrival.
       for (const { mode, body } of event.message.requests)
         if (mode === 'read' && !this.#committedBefore.has(body))
           this.#committedBefore.set(body, this.#committed);
@@ -56,7 +63,7 @@ export class ReadWatch {
       if (effect.type !== 'query') continue;
       const committed = this.#committedBefore.get(effect.operation) ?? 0;
       if (effect.atIndex >= committed) continue;
-      const why = `it reads at entry ${effect.atIndex}, and ${committed} had been committed when the read came`;
+      const why = `it reads at entry ${effect.atIndex}, but ${committed} was committed when the read arrived`;
       return { rule: 'fresh-reads', node, why };
     }
     return null;
@@ -66,7 +73,10 @@ export class ReadWatch {
     this.#sleptMs.delete(node);
   }
 
-  /** After a step of `node`. `states` are the servers' states as they are now; each judges by its own clock. */
+  /**
+   * Checks leases after a step of `node`. `states` holds the servers' current states, each evaluated by its
+   * own clock.
+   */
   checkLeases(
     node: NodeId,
     nodes: readonly VirtualNode[],
@@ -95,7 +105,7 @@ export class ReadWatch {
         return other.leader === id && other.reign > reign;
       });
       if (next !== undefined)
-        return { rule: 'leads-alone', node: next.id, why: `it leads, and ${holder} still holds a lease` };
+        return { rule: 'leads-alone', node: next.id, why: `it leads while ${holder} still holds a lease` };
     }
     return null;
   }

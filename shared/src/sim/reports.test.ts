@@ -12,7 +12,8 @@ const steps = 800;
 function run(name: string, nodes: number, seed: number, liars: Liars | 'beyond', faulty: boolean) {
   const found = findProtocol(name);
   if (found === null) throw new Error(`there is ${name}`);
-  // A run whose own checker saw it all would end at the first rule that falls, before anybody could report.
+  // Disable the simulator's own checker, which would end the run at the first violation before any node could
+  // report it.
   const blind = { rules: [], afterStep: () => null, afterCrash: () => undefined, lies: () => undefined };
   const rules = liars === 'beyond' ? { ...found.rules, createChecker: () => blind } : found.rules;
   const drawOptions = () => found.parseOptions(smallGroup);
@@ -38,7 +39,7 @@ const broken = ({ rules }: Safety): string[] =>
   rules.filter(({ verdict }) => verdict === 'broken').map(({ rule }) => rule);
 
 test.each(['raft', 'pbft', 'paxos'])(
-  '%s: what honest nodes report under every fault breaks no rule',
+  "%s: correct nodes' trace reports violate no invariant under all faults",
   (name) => {
     for (const seed of [1, 2]) {
       const { report, safety } = run(name, name === 'pbft' ? 4 : 3, seed, new Map(), true);
@@ -48,20 +49,20 @@ test.each(['raft', 'pbft', 'paxos'])(
         seed,
         broken: [],
       });
-      // Reads by a lease are told only where there are leases.
+      // Lease reads are reported only if leases are enabled.
       expect(rules.every(({ told, kind }) => told > 0 || kind === 'fresh-reads')).toBe(true);
     }
   },
 );
 
-test('PBFT with f liars that are known: what the others report breaks no rule', () => {
+test("PBFT with f known Byzantine nodes: the other nodes' reports violate no invariant", () => {
   const { safety } = run('pbft', 4, 1, colluding('node1'), false);
   expect(broken(safety('node1'))).toEqual([]);
 });
 
-test('PBFT with f + 1 that collude: the honest ones’ reports show that agreement is broken, and both liars are proved to lie', () => {
+test("PBFT with f + 1 colluders: correct nodes' reports show an agreement violation and prove both Byzantine", () => {
   const runs = [1, 2, 3, 4].map((seed) => run('pbft', 4, seed, 'beyond', false));
-  // In some a liar is never needed.
+  // In some seeds one of the colluders never has to equivocate.
   const most = 3;
   const liarsOf = ({ liars }: SeedReport): string[] => Object.keys(liars);
   const known = runs.filter(({ safety, report }) => broken(safety(...liarsOf(report))).includes('agreement'));

@@ -24,14 +24,17 @@ function known(name: string): AnyProtocol {
 const raft = known('raft');
 const pbft = known('pbft');
 
-/** The protocol with its server's effects changed on their way to the host: a rule broken without a switch in its code. */
+/**
+ * Returns Raft with its server's effects modified, which injects a bug without a switch in the protocol's
+ * code.
+ */
 function broken(change: (effects: readonly Effect<unknown>[]) => Effect<unknown>[]): AnyProtocol {
   return withProcess(raft, 'server', (server) => ({
     step: (state, event) => change(server.step(state, event)),
   }));
 }
 
-/** Runs seeds from 1 until one is violated. */
+/** Runs seeds from 1 upwards and returns the first report with a violation. */
 function firstFall(protocol: AnyProtocol, seedsMax: number): SeedReport | null {
   for (let seed = 1; seed <= seedsMax; seed++) {
     const report = runSeed({ protocol, nodes: 3, seed, steps, faults: swarm });
@@ -40,21 +43,21 @@ function firstFall(protocol: AnyProtocol, seedsMax: number): SeedReport | null {
   return null;
 }
 
-describe('a seed', () => {
-  test('gives the same run twice, to the last step, with every kind of fault', () => {
+describe('runSeed', () => {
+  test('is deterministic under every kind of fault', () => {
     const kinds = new Set<string>();
     for (let seed = 9; kinds.size < 12; seed++) {
       expect(seed).toBeLessThan(60);
       const options = { protocol: raft, nodes: 5, seed, steps, faults: swarm };
       const report = runSeed(options);
-      // Again only where something new happens.
+      // Repeat only the seeds that contain a new kind of fault.
       if (report.schedule.every(({ deed }) => kinds.has(deed.type))) continue;
       expect(runSeed(options)).toEqual(report);
       for (const { deed } of report.schedule) kinds.add(deed.type);
     }
   });
 
-  test('gives the same run when its transcript is kept', () => {
+  test('gives the same run with and without a transcript', () => {
     const options = { protocol: raft, nodes: 3, seed: 1, steps, faults: swarm };
     const transcript = new TranscriptLog();
     expect(runSeed({ ...options, transcript })).toEqual(runSeed(options));
@@ -62,9 +65,9 @@ describe('a seed', () => {
     for (const part of [
       'nemesis',
       'sends AppendEntries(',
-      'gets ',
+      'receives ',
       'is lost: ',
-      'is leader in reign',
+      'is leader in epoch',
       '/user',
     ])
       expect(
@@ -75,14 +78,14 @@ describe('a seed', () => {
     expect(times).toEqual(times.toSorted((a, b) => a - b));
   });
 
-  test('gives the same run when its hosts are traced, with a hostile client or without', () => {
+  test('gives the same run with and without tracing, also with a hostile client', () => {
     for (const seed of [8, 9]) {
       const options = { protocol: raft, nodes: 3, seed, steps: 400, faults: swarm };
       expect(runSeed({ ...options, onTrace: () => undefined })).toEqual(runSeed(options));
     }
   });
 
-  test('looks once more at what was changed, after all faults have ended', () => {
+  test('reads back the written paths after all faults have ended', () => {
     const transcript = new TranscriptLog();
     runSeed({ protocol: raft, nodes: 3, seed: 1, steps, faults: swarm, transcript });
     const lines = transcript.lines();
@@ -91,7 +94,7 @@ describe('a seed', () => {
     expect(readers).toEqual(new Set(['node1', 'node2', 'node3']));
   });
 
-  test('ends its faults after its steps, or at the time that it is given', () => {
+  test('ends the faults at the step limit or the time limit', () => {
     const options = { protocol: raft, nodes: 3, seed: 1, faults: swarm };
     const bySteps = runSeed({ ...options, steps });
     expect(bySteps.steps).toBeGreaterThanOrEqual(steps);
@@ -101,25 +104,25 @@ describe('a seed', () => {
     expect(byTime.schedule.every(({ atMs }) => atMs <= 700)).toBe(true);
   });
 
-  test('does only those of its actions that it is told to', () => {
+  test('performs only the selected fault actions', () => {
     const options = { protocol: raft, nodes: 3, seed: 1, steps, faults: swarm };
     const [first, , third] = runSeed(options).schedule;
     const actions = new Set([first?.id ?? '', third?.id ?? '']);
     expect(runSeed({ ...options, actions }).schedule).toEqual([first, third]);
   });
 
-  test('differs from another', () => {
+  test('gives different runs for different seeds', () => {
     const options = { protocol: raft, nodes: 3, steps, faults: swarm };
     expect(runSeed({ ...options, seed: 1 }).hash).not.toBe(runSeed({ ...options, seed: 2 }).hash);
   });
 
-  test('commits in a world without faults', () => {
+  test('commits writes when there are no faults', () => {
     const report = runSeed({ protocol: raft, nodes: 5, seed: 3, steps, faults: none });
     expect(report).toMatchObject({ verdict: 'clean', fall: null });
     expect(report.acknowledged).toBeGreaterThan(5);
   });
 
-  test('tells leaders and followers of links that end and come back', () => {
+  test('notifies leaders and followers when links go down and up', () => {
     const seen = new Set<string>();
     const watched = withProcess(raft, 'server', (server) => ({
       step: (state, event) => {
@@ -137,13 +140,13 @@ describe('a seed', () => {
     }
   });
 
-  test('runs a cluster of one', () => {
+  test('runs a single-node cluster', () => {
     expect(runSeed({ protocol: raft, nodes: 1, seed: 1, steps, faults: swarm }).verdict).toBe('clean');
   });
 
-  test('that takes more nodes away than the cluster can do without is never called clean', () => {
+  test('never reports clean if more nodes are lost than the cluster tolerates', () => {
     const verdicts = new Set<string>();
-    // About one in twenty-five draws a loss of two, or of all, and not each lives to see it.
+    // About one seed in 25 loses two or all nodes, and some of those runs end before it happens.
     for (let seed = 95; seed <= 115 || (verdicts.size < 2 && seed <= 400); seed++) {
       const faults = new Set(['lost-disks', 'left-down'] as const);
       const { verdict, schedule } = runSeed({ protocol: raft, nodes: 3, seed, steps: 2_000, faults });
@@ -154,23 +157,23 @@ describe('a seed', () => {
   });
 });
 
-/** A report as far as tests compare it: clean, or as safe as too few nodes can be, has no why. */
+/** Reduces a report to what tests compare. `why` is empty if there was no violation. */
 function fine({ seed, why }: SeedReport): { seed: number; why: string } {
   return { seed, why };
 }
 
-/** Times as many seeds in the full run. */
+/** A full run uses five times as many seeds. */
 const more = process.env['QUORATE_FULL'] === '1' ? 5 : 1;
 
-describe('raft under a swarm of faults', () => {
-  test.each([3, 4, 5, 7])('keeps its rules over fixed seeds with %i nodes', (nodes) => {
+describe('Raft under all fault kinds', () => {
+  test.each([3, 4, 5, 7])('keeps its invariants on fixed seeds with %i nodes', (nodes) => {
     for (let seed = 1; seed <= 6 * more; seed++) {
       expect(fine(runSeed({ protocol: raft, nodes, seed, steps, faults: swarm }))).toEqual({ seed, why: '' });
     }
   });
 
-  test('keeps its rules over seeds of the day', () => {
-    // Another slice each day finds over months what one slice never would; the day repeats it.
+  test("keeps its invariants on seeds derived from today's date", () => {
+    // New seeds each day cover more over time than a fixed set, and the date makes them reproducible.
     const day = Math.floor(Date.now() / 86_400_000);
     const random = seedRandom(day, 'seeds of the day');
     const seeds = Array.from({ length: 8 }, () => nextInt(random, 1, 1_000_000_000));
@@ -186,21 +189,21 @@ describe('raft under a swarm of faults', () => {
   });
 });
 
-describe('pbft under a swarm of faults, liars among them', () => {
+describe('PBFT under all fault kinds, including Byzantine nodes', () => {
   test.each([
     [4, 4],
     [5, 2],
     [7, 2],
     [10, 1],
-  ])('keeps its rules over fixed seeds with %i nodes', (nodes, seeds) => {
+  ])('keeps its invariants on fixed seeds with %i nodes', (nodes, seeds) => {
     for (let seed = 1; seed <= seeds * more; seed++) {
       expect(fine(runSeed({ protocol: pbft, nodes, seed, steps, faults: swarm }))).toEqual({ seed, why: '' });
     }
   });
 });
 
-describe('the checkers', () => {
-  test('find a node that promises before its write is durable', () => {
+describe('the invariant checkers', () => {
+  test('detect a node that replies before its write is durable', () => {
     const eager = broken((effects) =>
       effects.map((effect) => {
         if (effect.type !== 'send') return effect;
@@ -211,7 +214,7 @@ describe('the checkers', () => {
     expect(firstFall(eager, 20)?.fall).not.toBeNull();
   });
 
-  test('find a node that forgets its term and vote', () => {
+  test('detect a node that does not persist its term and vote', () => {
     const forgetful = broken((effects) =>
       effects.map((effect) =>
         effect.type === 'persist' ? { ...effect, ops: effect.ops.filter((op) => op.kind !== 'set') } : effect,
@@ -220,12 +223,12 @@ describe('the checkers', () => {
     expect(firstFall(forgetful, 60)?.verdict).toBe('violated');
   });
 
-  test('find a cluster that never answers once all faults have ended', () => {
+  test('detect a cluster that never answers after all faults have ended', () => {
     const mute = broken((effects) => effects.filter((effect) => effect.type !== 'commit'));
     expect(firstFall(mute, 3)?.rule).toBe('progress');
   });
 
-  test('report stale reads as expected, and never as clean, where clocks went beyond what the protocol assumes', () => {
+  test("report stale reads as expected only if clock faults exceeded the protocol's bound", () => {
     const nothing = encodeValue({ ok: true, op: 'get', path: '/', value: 'old', version: 1 });
     const lying = withProcess(raft, 'client', (client) => ({
       step: (state, event) => {
@@ -241,7 +244,7 @@ describe('the checkers', () => {
       bears: { ...lying.bears, clocks: () => ({ driftPercent: 10, jumps: false }) },
     };
     const seen = new Set<string>();
-    // Few seeds draw a jump: these are near one that does.
+    // Few seeds include a clock jump, so start near one that does.
     for (let seed = 200; seed <= 1_200 && seen.size < 2; seed++) {
       const faults = new Set(['clock-jumps'] as const);
       const { verdict, rule, schedule } = runSeed({ protocol: stale, nodes: 3, seed, steps: 300, faults });
@@ -252,7 +255,7 @@ describe('the checkers', () => {
     expect(seen.size).toBe(2);
   });
 
-  test('find a cluster that answers with too few nodes to have agreed on anything', () => {
+  test('detect a cluster that answers a write without a quorum', () => {
     const result = { ok: false, op: 'put', path: '/', reason: 'full', value: null, version: 0 };
     const hasty = withProcess(raft, 'client', () => ({
       step: (_state, event) => {
@@ -264,7 +267,7 @@ describe('the checkers', () => {
     const faults = new Set(['left-down', 'lost-disks'] as const);
     let beyond = 0;
     for (let seed = 91; seed <= 120; seed++) {
-      // With all three gone there is nobody to answer.
+      // If all three nodes are lost, none can answer.
       if (drawBudget(seed, nodeIds(3)).gone.length !== 2) continue;
       const { rule, schedule } = runSeed({ protocol: hasty, nodes: 3, seed, steps, faults });
       if (schedule.length < 2) continue;

@@ -31,79 +31,84 @@ import type { TranscriptLog } from './transcript-log.js';
 import { type Outcome, type SeedVerdict, type Trial, violated } from './trial.js';
 import { type Fall, nodeIds, World } from './world.js';
 
-/** How long what has prepared twice when the faults end may take to be executed. */
+/** Time allowed after the faults end for conflicting prepared requests to be executed. */
 const misleadingMs = 5_000;
-/** A decision begins up to so much before a fault: some round trips, and what users think. */
+/**
+ * Maximum time by which a single-decree workload starts before a fault: a few round trips plus think time.
+ */
 const beforeFaultMsMax = 200;
-/** One seed in so many is traced, as a live host's runs are; nothing else differs. */
+/** Every nth seed runs with tracing on, as a live runtime does. Nothing else differs. */
 const tracedEvery = 10;
 const hostileChance = 0.25;
-/** The rules by which honest nodes have executed, or taken for chosen, different things. */
+/** The invariants that are violated when correct nodes execute or choose different values. */
 const disagreement: ReadonlySet<string> = new Set(['agreement', 'equal-stores', 'one-value-chosen']);
 
-/** In so many runs users watch and own things in the store; in the others nothing wakes its servers that nobody asked for. */
+/**
+ * Fraction of runs with users of watches and ephemeral entries. The other runs have no session traffic that
+ * could mask a stalled server.
+ */
 const ownersChance = 0.3;
 
 export type SeedOptions = {
   readonly protocol: AnyProtocol;
   readonly nodes: number;
   readonly seed: number;
-  /** Steps of Processes with faults on; the healing phase comes on top. */
+  /** Number of process steps with faults enabled. The healing phase is additional. */
   readonly steps: number;
-  /** The faults end at this virtual time even when steps are left; after a minute without it, and at the latest. */
+  /** Virtual time at which the faults end even if steps remain. The default and maximum is one minute. */
   readonly untilMs?: number | undefined;
   readonly faults: ReadonlySet<FaultKind>;
-  /** Of the actions that the seed draws, do only these, by their ids; all without it. */
+  /** Ids of the sampled fault actions to perform. By default all are performed. */
   readonly actions?: ReadonlySet<string> | undefined;
   readonly transcript?: TranscriptLog | undefined;
-  /** Reads the hosts' traces as they come. */
+  /** Receives the runtimes' trace events as they are emitted. */
   readonly onTrace?: ((events: readonly TraceEvent[], world: World) => void) | undefined;
   /**
-   * Who lies, in the place of those that the seed draws; `beyond` for one more than the protocol bears, all colluding. Then the run goes on
-   * until two honest nodes have executed different things, or to its end.
+   * Overrides the sampled Byzantine nodes. `beyond` selects one more colluding node than the protocol
+   * tolerates, and the run then continues until two correct nodes disagree or it ends.
    */
   readonly liars?: Liars | 'beyond' | undefined;
-  /** Whether images of all hosts are taken in the middle, to see whether others go on from them in the same way. */
+  /** Whether to checkpoint all runtimes mid-run and verify that restored ones behave identically. */
   readonly images?: boolean | undefined;
 };
 
 export type SeedReport = {
   readonly seed: number;
   readonly verdict: SeedVerdict;
-  /** The rule that fell: of the protocol, or `own-code`, `equal-stores`, `false-evidence`, `progress`, `no-quorum`, `fresh-reads`, `leads-alone`, `linearizability`, `event-first`, `event-once`, `owned-stays`, `session-lives`, `images`. */
+  /** The violated invariant: one of the protocol's, or one of the simulator's own (see `sentenceOf`). */
   readonly rule: string | null;
   readonly fall: Fall | null;
-  /** All rules that fell, the first first: more than one only where more lie than the protocol bears. */
+  /** All violated invariants in order. There can be several only if the Byzantine bound was exceeded. */
   readonly fallen: readonly string[];
   readonly why: string;
   readonly steps: number;
   readonly virtualMs: number;
-  /** When the faults ended. */
+  /** The time at which the faults ended. */
   readonly faultyMs: number;
   readonly operations: number;
-  /** Writes that were answered; of a broadcast protocol, broadcasts that were taken on. */
+  /** Number of writes that were answered, or of broadcasts that were accepted. */
   readonly acknowledged: number;
-  /** What the nemesis did, in order. */
+  /** The fault actions that were performed, in order. */
   readonly schedule: readonly FaultAction[];
-  /** Who lied, and how. */
+  /** The Byzantine nodes and their strategies. */
   readonly liars: { readonly [node: NodeId]: readonly Strategy[] };
-  /** Those of whom some node holds two signed statements that exclude each other. */
+  /** The nodes against which some node holds proof of equivocation. */
   readonly proven: readonly NodeId[];
-  /** Changes of voters and of the leader that were asked for and done. */
+  /** Number of successful reconfigurations and leadership transfers. */
   readonly changes: number;
-  /** Hosts of which an image was taken. */
+  /** Number of runtimes that were checkpointed. */
   readonly images: number;
   readonly hash: string;
 };
 
 /**
- * Runs one seed; with `images` twice, and the second time other hosts go on from the images. Then nobody lies, and both have to go through the same
- * and tell the same. Throws as `runOnce` does.
+ * Runs one seed. With `checkpoints`, runs it twice without Byzantine nodes, restores from the checkpoints the
+ * second time, and requires identical executions and traces. Throws the same errors as `runOnce`.
  */
 export function runSeed(options: SeedOptions): SeedReport {
   if (options.images !== true) return runOnce(options, null);
   if (options.protocol === detectorAlone)
-    throw new RangeError('images are taken of runs of a protocol: the detector alone has none');
+    throw new RangeError('checkpoints need a protocol run: the detector alone has none');
   const run = (takesUp: boolean): { readonly report: SeedReport; readonly told: string } => {
     const told = new TraceHash();
     const onTrace = (events: readonly TraceEvent[]): void => told.add(JSON.stringify(events));
@@ -114,17 +119,18 @@ export function runSeed(options: SeedOptions): SeedReport {
   const before = run(false);
   const after = run(true);
   const isSame = before.report.hash === after.report.hash && before.told === after.told;
-  const why = 'hosts that went on from their images did, or told, something else';
+  const why = 'runtimes restored from checkpoints behaved or traced differently';
   return isSame ? after.report : { ...after.report, ...violated('images', why) };
 }
 
 /**
- * Runs one seed: faults and load, then healing, after which what the protocol promises must come about, and the check of
- * what users saw. Throws `RangeError` when it is told to do an action that the seed does not draw, or of liars whom the protocol knows no lies for.
+ * Runs one seed: faults and load, then healing and liveness checks, then the check of the clients' history.
+ * Throws a `RangeError` if an action id is not in the seed's schedule, or if Byzantine nodes are requested
+ * for a protocol without a message mutator.
  */
 function runOnce(options: SeedOptions, takesUp: boolean | null): SeedReport {
   if (options.liars === 'beyond' && options.protocol.forgery === undefined) {
-    throw new RangeError(`nobody can lie here: the protocol does not say how its messages are forged`);
+    throw new RangeError('this protocol does not support Byzantine nodes: it has no message mutator');
   }
   if (options.protocol === detectorAlone) return runDetectorSeed(options);
   const run = drawRun(options);
@@ -176,7 +182,7 @@ function runOnce(options: SeedOptions, takesUp: boolean | null): SeedReport {
   return report;
 }
 
-/** All that a seed says of its run, and its world, in which nobody has started yet. */
+/** Samples a seed's configuration and creates its simulation, with no node started yet. */
 function drawRun(options: SeedOptions) {
   const { protocol, seed, faults, transcript = null, onTrace } = options;
   const nodes = nodeIds(options.nodes);
@@ -184,7 +190,7 @@ function drawRun(options: SeedOptions) {
   const protocolOptions = protocol.bears.drawOptions(seedRandom(seed, 'options'));
   const begun = drawVoters(protocol, protocolOptions, nodes, seed);
   const tolerated = protocol.bears.crashes?.(begun.length, protocolOptions) ?? crashesTolerated(begun.length);
-  // A log can do without any number of observers: of those nobody has to go.
+  // A log protocol does not depend on its observers, so only voters are lost permanently.
   const needed = protocol.kind === 'log' ? begun : nodes;
   const budget = drawBudget(seed, needed, protocol.bears.clocks?.(protocolOptions) ?? null, tolerated);
   const drawn = drawSchedule(seed, nodes, budget, faults);
@@ -219,7 +225,8 @@ function beginLoad(options: SeedOptions, run: ReturnType<typeof drawRun>): Trial
   if (kind === 'log') {
     const owners = seedRandom(options.seed, 'owners');
     if (!nextChance(owners, ownersChance)) return new LogTrial(world, load, users);
-    // Raft's dissertation, 4.2.3: a server that was voted out and has not heard of it may depose one leader after the other.
+    // Raft dissertation, section 4.2.3: a removed server that is unaware of its removal may depose one leader
+    // after another.
     const areMissed = membership.changeEveryMs === 0 || bears.links?.(protocolOptions).halfLinks !== false;
     return new LogTrial(world, load, users, new Owners(world, owners, areMissed));
   }
@@ -227,8 +234,8 @@ function beginLoad(options: SeedOptions, run: ReturnType<typeof drawRun>): Trial
 }
 
 /**
- * When users begin. What takes a few round trips would hardly ever meet a fault by chance, so a decision begins just before one; everything
- * else at once.
+ * Returns when the users start. A single decision takes so few round trips that it would rarely meet a fault,
+ * so it starts just before one. Other workloads start immediately.
  */
 function firstAskMs({ protocol, seed }: SeedOptions, drawn: readonly FaultAction[]): number {
   if (protocol.kind !== 'decision' || drawn.length === 0) return 0;
@@ -236,7 +243,10 @@ function firstAskMs({ protocol, seed }: SeedOptions, drawn: readonly FaultAction
   return Math.max(0, pick(random, drawn).atMs - nextInt(random, 0, beforeFaultMsMax));
 }
 
-/** Every run but half of the decisions: what was under way must come to its end there without anybody asking. */
+/**
+ * Returns whether the run ends with a stable period. Half of the single-decree runs do not, so that pending
+ * proposals must finish without new requests.
+ */
 function endsWithLull({ protocol, seed, faults }: SeedOptions): boolean {
   return faults.has('lulls') && (protocol.kind !== 'decision' || nextChance(seedRandom(seed, 'lull'), 0.5));
 }
@@ -260,7 +270,7 @@ function chosen(drawn: readonly FaultAction[], ids: ReadonlySet<string> | undefi
   if (ids === undefined) return drawn;
   const known = new Set(drawn.map(({ id }) => id));
   for (const id of ids) {
-    if (!known.has(id)) throw new RangeError(`with these faults the seed draws no action ${id}`);
+    if (!known.has(id)) throw new RangeError(`with these faults, the seed's schedule has no action ${id}`);
   }
   return drawn.filter(({ id }) => ids.has(id));
 }

@@ -15,8 +15,8 @@ function drawn(seed: number, allowed: ReadonlySet<FaultKind> = all): FaultAction
   return drawSchedule(seed, nodes, drawBudget(seed, nodes), allowed);
 }
 
-describe('a schedule of faults', () => {
-  test('is the same for the same seed, in the order of time, each action with a name of its own', () => {
+describe('a fault schedule', () => {
+  test('is deterministic, sorted by time, and gives each action a unique id', () => {
     for (const seed of seeds.slice(0, 50)) {
       const actions = drawn(seed);
       expect(drawn(seed)).toEqual(actions);
@@ -28,7 +28,7 @@ describe('a schedule of faults', () => {
     }
   });
 
-  test('has every kind of fault in some seeds, and lacks it in others', () => {
+  test('includes each fault kind in some seeds but not in all', () => {
     for (const kind of [...actionKinds, 'lost-disks', 'left-down'] as const) {
       const having = seeds.filter((seed) => drawn(seed).some(({ id }) => id.startsWith(`${kind}-`))).length;
       expect(having, kind).toBeGreaterThan(seeds.length / 20);
@@ -36,7 +36,7 @@ describe('a schedule of faults', () => {
     }
   });
 
-  test('keeps every action as it was when other kinds are not allowed', () => {
+  test('keeps each action unchanged when other kinds are disabled', () => {
     for (const seed of seeds.slice(0, 100)) {
       const actions = drawn(seed);
       for (const kind of [...actionKinds, 'lost-disks', 'left-down'] as const) {
@@ -46,7 +46,7 @@ describe('a schedule of faults', () => {
     }
   });
 
-  test('lets no unsynced write survive where torn writes are not allowed, and changes nothing else', () => {
+  test('changes only the surviving writes when torn writes are disabled', () => {
     const withoutTorn = new Set(faultKinds.filter((kind) => kind !== 'torn'));
     let torn = 0;
     for (const seed of seeds.slice(0, 50)) {
@@ -61,17 +61,17 @@ describe('a schedule of faults', () => {
     expect(torn).toBeGreaterThan(0);
   });
 
-  test('says each action in words that name it and whom it hits', () => {
+  test('describes each action with its id and target node', () => {
     for (const action of seeds.slice(0, 50).flatMap((seed) => drawn(seed))) {
       const text = actionText(action);
       expect(text.startsWith(`${action.id}: `)).toBe(true);
-      if ('node' in action.deed) expect(text).toContain(action.deed.node ?? 'whoever leads');
+      if ('node' in action.deed) expect(text).toContain(action.deed.node ?? 'the leader');
     }
   });
 });
 
 describe('the fault budget', () => {
-  test('stays within what the cluster can do without, but for few seeds that go beyond on purpose', () => {
+  test('stays within the tolerated losses, except in a few seeds that exceed them on purpose', () => {
     const counts = seeds.map((seed) => drawBudget(seed, nodes).gone.length);
     const beyond = counts.filter((count) => count > 2).length;
     expect(beyond).toBeGreaterThan(0);
@@ -79,7 +79,7 @@ describe('the fault budget', () => {
     expect(new Set(counts)).toEqual(new Set([0, 1, 2, 3, 4, 5]));
   });
 
-  test('takes no node away twice, and both disks and nodes', () => {
+  test('loses no node twice and uses both kinds of permanent fault', () => {
     const ways = new Set<string>();
     for (const seed of seeds) {
       const { gone } = drawBudget(seed, nodes);
@@ -89,7 +89,7 @@ describe('the fault budget', () => {
     expect(ways).toEqual(new Set(['lost-disks', 'left-down']));
   });
 
-  test('expects progress of a cluster that has lost as many as it tolerates, and safety alone beyond', () => {
+  test('expects progress up to the tolerated losses and only safety beyond', () => {
     for (const [count, tolerated] of [
       [1, 0],
       [3, 1],
@@ -103,8 +103,8 @@ describe('the fault budget', () => {
   });
 });
 
-describe("a seed's background", () => {
-  test('keeps what is drawn for one kind of fault when others are not allowed', () => {
+describe("a seed's background faults", () => {
+  test('keep their strength when other kinds are disabled', () => {
     for (const seed of seeds) {
       const { network, diskLatencyMaxMs } = drawPlan(seed, all);
       expect(drawPlan(seed, new Set(['loss'])).network.lossChance).toBe(network.lossChance);
@@ -115,7 +115,7 @@ describe("a seed's background", () => {
     }
   });
 
-  test('is calm where nothing is allowed', () => {
+  test('are absent if no fault kind is allowed', () => {
     expect(drawPlan(3, new Set()).network).toMatchObject({
       lossChance: 0,
       duplicateChance: 0,
@@ -125,14 +125,14 @@ describe("a seed's background", () => {
   });
 });
 
-describe('clocks that a protocol assumes something of', () => {
+describe("clock faults under a protocol's clock bound", () => {
   const bound = { driftPercent: 10, jumps: false };
   const beyond = (seed: number): boolean =>
     drawSchedule(seed, nodes, drawBudget(seed, nodes, bound), all).some(({ deed }) =>
       goesBeyond(deed, bound),
     );
 
-  test('keep to it in most seeds, and go beyond it only where the budget says so', () => {
+  test('exceed the bound only in the few seeds whose budget allows it', () => {
     for (const seed of seeds) {
       if (drawBudget(seed, nodes, bound).keepsClocks) expect(beyond(seed), String(seed)).toBe(false);
     }
@@ -141,7 +141,7 @@ describe('clocks that a protocol assumes something of', () => {
     expect(count).toBeLessThan(seeds.length / 10);
   });
 
-  test('drift within it all the same, up to its ends', () => {
+  test('drift up to the limits of the bound', () => {
     const rates = seeds
       .filter((seed) => drawBudget(seed, nodes, bound).keepsClocks)
       .flatMap((seed) => drawSchedule(seed, nodes, drawBudget(seed, nodes, bound), all))
@@ -149,7 +149,7 @@ describe('clocks that a protocol assumes something of', () => {
     expect(Math.max(...rates) / Math.min(...rates)).toBeCloseTo(1.1);
   });
 
-  test('go beyond it by a rate or by a jump', () => {
+  test('exceed the bound by rate or by a jump', () => {
     const drift = { type: 'drift-clock', node: 'node1', offsetMs: 0, forMs: 1_000 } as const;
     expect(goesBeyond({ ...drift, rate: 1.04 }, bound)).toBe(false);
     expect(goesBeyond({ ...drift, rate: 1.06 }, bound)).toBe(true);

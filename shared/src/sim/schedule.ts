@@ -15,27 +15,30 @@ import { acrossMagnitudes, around, between, drawHarshness } from './draw.js';
 import { type ActionKind, actionKinds, type FaultKind } from './fault-kinds.js';
 import { drawPartition, partitionShapes } from './partitions.js';
 
-/** Faults end after this much virtual time even when steps are left. */
+/** Virtual time after which faults end even if steps remain. */
 export const faultyMsMax = 60_000;
-/** When those who go for good go, on average: early enough that most runs see what comes of it. */
+/** Mean time of a permanent node loss. Early enough that most runs see the consequences. */
 const goneAfterMs = 4_000;
-/** Unsynced writes that may have reached the platter when a machine dies, though nobody was told. */
+/** Maximum number of unacknowledged writes that survive a crash. */
 const survivingWritesMax = 4;
-/** No machine sleeps for less; hosts count on that (`stoodStillMs`). */
+/** Minimum duration of a sleep. Sleep detection relies on it (`clockStallThresholdMs`). */
 const sleepMinMs = 300;
 
-/** How often a kind of fault is part of a run, its mean interval then, and how one action of it is drawn. */
+/**
+ * For one fault kind: the probability that a run includes it, the range of its mean interval, and how to
+ * sample one fault.
+ */
 type Habit = {
   readonly chance: number;
   readonly everyMs: readonly [min: number, max: number];
   readonly draw: (random: RandomState, nodes: readonly NodeId[], swarm: Swarm) => FaultDeed;
 };
-/** What actions of one run have in common. */
+/** Parameters shared by all fault actions of one run. */
 type Swarm = {
   readonly tornChance: number;
   readonly oneWayChance: number;
   readonly downMs: number;
-  /** What clocks keep to; null where they may do anything. */
+  /** The bound that clock faults respect, or null if they are unrestricted. */
   readonly clockBound: ClockBound | null;
 };
 
@@ -172,8 +175,8 @@ const habits: { readonly [kind in ActionKind]: Habit } = {
 };
 
 /**
- * All that the nemesis does in a run of a seed, in the order of time. Each kind is drawn from a generator of its own, so
- * an action keeps its name and its moment when other kinds are not allowed.
+ * Samples a seed's fault actions, sorted by time. Each kind has its own generator, so an action keeps its id
+ * and time when other kinds are disabled.
  */
 export function drawSchedule(
   seed: number,
@@ -201,7 +204,7 @@ function drawSwarm(seed: number, allowed: ReadonlySet<FaultKind>): Omit<Swarm, '
 function drawActions(seed: number, kind: ActionKind, nodes: readonly NodeId[], swarm: Swarm): FaultAction[] {
   const { chance, everyMs, draw } = habits[kind];
   const random = seedRandom(seed, kind);
-  // Leaders are cut off in calm seeds as often: without a change of leader there is little to see.
+  // These kinds keep their full probability in mild seeds, because a run without leader changes tests little.
   const harshness = ['leader-cuts', 'sleeping', 'controls'].includes(kind) ? 1 : drawHarshness(seed);
   if (!nextChance(random, chance * harshness)) return [];
   const meanMs = acrossMagnitudes(random, ...everyMs);
@@ -212,14 +215,20 @@ function drawActions(seed: number, kind: ActionKind, nodes: readonly NodeId[], s
   return actions;
 }
 
-/** Of two sorts: leases and votes show what they are worth when leadership goes over and the old leader hears nothing of it. */
+/**
+ * Samples a plain isolation of the leader, or one during a leadership transfer, which tests leases and votes
+ * while the old leader is unaware of its successor.
+ */
 function drawLeaderCut(random: RandomState, nodes: readonly NodeId[]): FaultDeed {
   const forMs = acrossMagnitudes(random, 100, 4_000);
   const to = pick(random, nodes);
   return nextChance(random, 0.5) ? { type: 'hand-over', to, forMs } : { type: 'cut-leader', forMs };
 }
 
-/** Of the writes that a crash cuts off. Drawn in any case, so that runs without torn writes differ in nothing else. */
+/**
+ * Samples how many pending writes survive a crash. Always consumes the same random numbers, so that disabling
+ * torn writes changes nothing else.
+ */
 function drawSurviving(random: RandomState, { tornChance }: Swarm): number {
   const count = nextInt(random, 1, survivingWritesMax);
   return nextChance(random, tornChance) ? count : 0;

@@ -1,7 +1,7 @@
 import { TimerQueue } from '../core/index.js';
 import type { Clock } from '../host/index.js';
 
-/** Virtual time: runs what is due in order, and never waits. */
+/** A discrete-event scheduler that runs callbacks in virtual time, without waiting. */
 export class Scheduler {
   readonly #queue = new TimerQueue();
   #nowMs = 0;
@@ -14,7 +14,7 @@ export class Scheduler {
     return this.#queue.add(this.#nowMs + Math.max(0, afterMs), callback);
   }
 
-  /** Runs the next event, moving time to it, unless it lies beyond `untilMs`. Answers false when there is none. */
+  /** Advances time to the next event and runs it. Returns false if no event is due by `untilMs`. */
   runNext(untilMs: number): boolean {
     const dueMs = this.#queue.firstDueMs;
     if (dueMs === undefined || dueMs > untilMs) return false;
@@ -23,7 +23,7 @@ export class Scheduler {
     return true;
   }
 
-  /** This time as a host's machine clock. `alive` false: the machine is off, and nothing of it is called any more. */
+  /** Returns a machine clock backed by this scheduler. Its timers stop firing once `alive` returns false. */
   clock(alive: () => boolean): Clock {
     return {
       nowMs: () => this.#nowMs,

@@ -20,11 +20,11 @@ function readBack(query: string) {
 }
 
 test.each([
-  ['with some faults alone', task],
+  ['with selected faults', task],
   ['with none', { ...task, faults: new Set<never>(), actions: new Set<string>() }],
-  ['with all that its seed draws', { ...task, until: faultyMsMax, actions: null }],
-  ['with more liars than it bears', { ...task, liars: 'beyond' as const }],
-])('a run %s is the same one in an address', (_what, asked) => {
+  ['with all sampled actions', { ...task, until: faultyMsMax, actions: null }],
+  ['with too many Byzantine nodes', { ...task, liars: 'beyond' as const }],
+])('round-trips a run %s through a query string', (_what, asked) => {
   expect(readBack(seedQuery(asked, ended))).toMatchObject({ task: asked, ...ended });
 });
 
@@ -32,6 +32,6 @@ test.each([
   ['seed=many', 'seed has to be'],
   ['nodes=17', 'nodes has to be'],
   ['faults=gremlins', 'there is no fault gremlins'],
-])('an address with %s is refused with what is wrong', (wrong, why) => {
+])('rejects a query with %s and explains why', (wrong, why) => {
   expect(() => readBack(`protocol=raft&nodes=3&steps=100&seed=1&${wrong}`)).toThrow(why);
 });

@@ -4,7 +4,10 @@ import type { SeedOptions, SeedReport } from './run-seed.js';
 import { faultyMsMax } from './schedule.js';
 import { findSimulated, simulated } from './simulated.js';
 
-/** What the runs of all its seeds depend on beside the code: plain data, for another thread or an address. */
+/**
+ * The parameters shared by all seeds of a simulation task, as plain data that can be sent to another thread
+ * or put in a URL.
+ */
 export type SeedTask = {
   readonly protocol: string;
   readonly nodes: number;
@@ -12,12 +15,12 @@ export type SeedTask = {
   readonly until: number;
   readonly faults: ReadonlySet<FaultKind>;
   readonly liars: 'drawn' | 'beyond';
-  /** Of the actions that a seed draws only these; null for all. */
+  /** Ids of the sampled fault actions to perform, or null for all. */
   readonly actions: ReadonlySet<string> | null;
   readonly images: boolean;
 };
 
-/** The task's options for one seed. Throws `RangeError` for a protocol that there is not. */
+/** Returns the options for one seed of a task. Throws a `RangeError` for an unknown protocol. */
 export function seedOptions(task: SeedTask, seed: number): SeedOptions {
   const { nodes, steps, until, faults, actions, images } = task;
   const liars = task.liars === 'beyond' ? task.liars : undefined;
@@ -37,7 +40,10 @@ export function seedOptions(task: SeedTask, seed: number): SeedOptions {
   };
 }
 
-/** A run of one seed as the query of an address. `hash`: what it came to, so that other code is noticed. */
+/**
+ * Formats one seed's run as a URL query string. Includes the run's hash, so that a replay with different code
+ * can be detected.
+ */
 export function seedQuery(task: SeedTask, { seed, hash }: Pick<SeedReport, 'seed' | 'hash'>): string {
   const { protocol, nodes, steps, until, faults, liars, actions } = task;
   const fields = [
@@ -55,7 +61,7 @@ export function seedQuery(task: SeedTask, { seed, hash }: Pick<SeedReport, 'seed
   return fields.map(([name, value]) => `${name}=${value}`).join('&');
 }
 
-/** Reads what `seedQuery` wrote. Throws `RangeError` with a sentence where it can't have. */
+/** Parses the output of `formatSeedQuery`. Throws a `RangeError` with a readable message if it is invalid. */
 export function readSeedQuery(get: (name: string) => string | null): {
   readonly task: SeedTask;
   readonly seed: number;
@@ -65,7 +71,7 @@ export function readSeedQuery(get: (name: string) => string | null): {
     const given = get(name);
     const value = given === null && otherwise !== undefined ? otherwise : Number(given ?? Number.NaN);
     if (Number.isSafeInteger(value) && value >= 0 && value <= most) return value;
-    throw new RangeError(`${name} has to be a whole number up to ${most}, and is ${given ?? 'not there'}`);
+    throw new RangeError(`${name} has to be a whole number up to ${most}, but is ${given ?? 'missing'}`);
   };
   const words = (name: string): readonly string[] | null =>
     get(name)

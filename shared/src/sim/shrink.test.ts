@@ -6,7 +6,7 @@ import { runSeed, type SeedOptions, type SeedReport } from './run-seed.js';
 import { shrink } from './shrink.js';
 import { withProcess } from './testing/index.js';
 
-/** Raft whose server does not read its term and vote from its disk when it starts. */
+/** Returns a Raft whose server does not reload its term and vote on start. */
 function forgetful(): AnyProtocol {
   const raft = findProtocol('raft');
   if (raft === null) throw new Error('there is no raft');
@@ -23,16 +23,16 @@ function fallen(): { options: SeedOptions; report: SeedReport } {
     const report = runSeed(options);
     if (report.rule === 'term-never-back' && report.schedule.length > 5) return { options, report };
   }
-  throw new Error('no seed found a server that forgets');
+  throw new Error('no seed detected the lost term');
 }
 
-describe('a violated seed', () => {
+describe('shrinking a failing seed', () => {
   const { options, report } = fallen();
   const shrunk = shrink(options, report);
   const { faults, steps, untilMs } = shrunk;
   const rerun = { ...options, faults, steps, untilMs };
 
-  test('is shrunk to what makes a server forget: a crash, and what is needed to bring it about', () => {
+  test('leaves only a crash and the few actions needed to expose the bug', () => {
     const types = shrunk.actions.map(({ deed }) => deed.type);
     expect(types.some((type) => type === 'crash' || type === 'fail-write')).toBe(true);
     expect(shrunk.actions.length).toBeLessThan(4);
@@ -42,40 +42,40 @@ describe('a violated seed', () => {
     }
   });
 
-  test('is shrunk to few kinds of fault', () => {
+  test('leaves few fault kinds', () => {
     expect(shrunk.faults.size).toBeLessThan(options.faults.size / 2);
   });
 
-  test('breaks the same rule again when it is run with what it was shrunk to', () => {
+  test('reproduces the same violation with the shrunk faults', () => {
     const actions = new Set(shrunk.actions.map(({ id }) => id));
     const again = runSeed({ ...rerun, actions });
     expect(again).toEqual(shrunk.report);
     expect(again).toMatchObject({ verdict: 'violated', rule: 'term-never-back' });
   });
 
-  test('ends its faults by time, right after the fall: fewer faults leave nodes more steps to take before', () => {
+  test('ends the faults by time, just after the violation, instead of by steps', () => {
     expect(shrunk.untilMs).toBe(Math.ceil((report.fall?.atMs ?? 0) + 1));
     expect(shrunk.steps).toBeGreaterThan(options.steps);
   });
 
-  test('is run no more often than allowed, and what remains then still breaks the rule', () => {
+  test('respects the run limit and still reproduces the violation', () => {
     const hasty = shrink(options, report, 1);
     expect(hasty.runs).toBe(1);
     expect(hasty.actions.length).toBeGreaterThan(shrunk.actions.length);
     expect(hasty.report.rule).toBe('term-never-back');
   });
 
-  test('is not run with an action that it does not draw', () => {
+  test("throws for an action id that is not in the seed's schedule", () => {
     expect(() => runSeed({ ...options, actions: new Set(['crashes-9999']) })).toThrow(/crashes-9999/);
   });
 });
 
-test('a violation that needs a hostile client keeps it, though that one has no actions', () => {
+test('shrinking keeps a hostile client that the violation needs, although it has no actions', () => {
   const raft = findProtocol('raft');
   if (raft === null) throw new Error('there is no raft');
   const protocol = withProcess(raft, 'server', (server) => ({
     step: (state, event) => {
-      if (event.type === 'deliver' && event.from === 'guest') throw new Error('the guest was heard');
+      if (event.type === 'deliver' && event.from === 'guest') throw new Error('received a message from the guest');
       return server.step(state, event);
     },
   }));

@@ -3,27 +3,27 @@ import { actionKinds, type FaultKind } from './fault-kinds.js';
 import { minimise } from './minimise.js';
 import { runSeed, type SeedOptions, type SeedReport } from './run-seed.js';
 
-/** What is left of a violated seed's faults when all that the violation does not need is taken away. */
+/** A minimal set of faults that still reproduces a seed's violation. */
 export type Shrunk = {
   readonly faults: ReadonlySet<FaultKind>;
   readonly actions: readonly FaultAction[];
-  /** The bounds of the faults' time, as `SeedOptions` has them. */
+  /** The limits on the faulty phase, as in `SeedOptions`. */
   readonly steps: number;
   readonly untilMs: number | undefined;
-  /** The run with these faults alone: it breaks the same rule. */
+  /** The report of the run with only these faults, which violates the same invariant. */
   readonly report: SeedReport;
-  /** How many runs it took to find out. */
+  /** Number of runs that shrinking took. */
   readonly runs: number;
 };
 
-/** Some seconds' work with runs of the usual length. */
+/** A few seconds of work for runs of typical length. */
 const runsMaxDefault = 300;
-/** More than a run takes in the time that it has. */
+/** More steps than any run takes within its time limit. */
 const stepsUnbounded = 10_000_000;
 
 /**
- * Looks for the smallest part of a violated seed's faults that breaks the same rule: first whole kinds of fault, then
- * single actions. Runs the seed at most `runsMax` times; what it has come to by then is as good as it gets.
+ * Searches for a minimal subset of a failing seed's faults that violates the same invariant, removing whole
+ * fault kinds first and then single actions. Returns the best result found within `maxRuns` runs.
  */
 export function shrink(options: SeedOptions, report: SeedReport, runsMax = runsMaxDefault): Shrunk {
   const shrinker = new Shrinker({ ...options, transcript: undefined }, report, runsMax);
@@ -38,7 +38,7 @@ class Shrinker {
   #options: SeedOptions;
   readonly #runsMax: number;
   #report: SeedReport;
-  /** Kinds that have no actions, liars and hostile clients among them. */
+  /** The fault kinds without scheduled actions, including Byzantine nodes and hostile clients. */
   #background: ReadonlySet<FaultKind>;
   #actions: readonly FaultAction[];
   #runs = 0;
@@ -53,8 +53,8 @@ class Shrinker {
   }
 
   /**
-   * Ends the faults by time instead of by steps, right after the fall where there was one: nodes that are not kept still
-   * take more steps, and would come to the end before what breaks the rule.
+   * Limits the faulty phase by time instead of steps, ending just after the violation. With fewer faults,
+   * nodes take more steps and would reach a step limit before the violation.
    */
   boundByTime(): void {
     const { fall, faultyMs } = this.#report;
@@ -94,7 +94,7 @@ class Shrinker {
     return new Set([...this.#options.faults].filter((kind) => kinds.has(kind)));
   }
 
-  /** Whether the same rule falls with these faults alone; remembers the run if so. */
+  /** Returns whether these faults alone violate the same invariant, and saves the report if so. */
   #fails(background: ReadonlySet<FaultKind>, actions: readonly FaultAction[]): boolean {
     if (this.#runs >= this.#runsMax) return false;
     this.#runs += 1;
@@ -109,7 +109,7 @@ class Shrinker {
   }
 }
 
-/** The kind of fault that an action's id begins with. */
+/** Returns the fault kind, which is the prefix of an action's id. */
 function kindOf({ id }: FaultAction): string {
   return id.slice(0, id.lastIndexOf('-'));
 }

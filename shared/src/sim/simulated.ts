@@ -3,15 +3,15 @@ import { runnableProtocols } from '../facts.js';
 import { findProtocol } from '../registry.js';
 import { detectorAlone } from './detector/alone.js';
 
-/** What protocols stand on, each alone: it can be simulated, and not started. */
+/** Components that protocols build on. They can be simulated alone but not started in a room. */
 const foundations: { readonly [name: string]: AnyProtocol } = { detector: detectorAlone };
 
-/** What can be simulated by that name: a protocol, or what protocols stand on. Null where there is none. */
+/** Returns the protocol or building block with this name, or null. */
 export function findSimulated(name: string): AnyProtocol | null {
   return findProtocol(name) ?? (Object.hasOwn(foundations, name) ? (foundations[name] ?? null) : null);
 }
 
-/** Names that `findSimulated` knows. */
+/** Returns the names that `findSimulatedProtocol` accepts. */
 export function simulated(): readonly string[] {
   return [...runnableProtocols(), ...Object.keys(foundations)];
 }

@@ -12,7 +12,10 @@ import { nodeIds, simulatedRun, World } from './world.js';
 const path = '/lunch';
 const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 3;
 
-/** The holder of a lease is cut off, its clock goes at `rate`, the others change a value, and readers ask at the holder all the time. */
+/**
+ * Isolates the lease holder and runs its clock at `rate`. The other nodes overwrite a value while a client
+ * keeps reading at the holder.
+ */
 function staged(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'fresh' {
   const nodes = nodeIds(5);
   const world = new World({
@@ -51,7 +54,7 @@ function staged(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'f
   for (const node of world.nodes) node.start();
   run(5_000, () => world.leader !== null);
   const holder = world.leader;
-  if (holder === null) throw new Error('nobody leads');
+  if (holder === null) throw new Error('there is no leader');
   ask(holder, { op: 'put', path, value: 'pizza' }, 'pizza');
   run(500);
   holder.driftClock(rate, 0, 100_000);
@@ -70,17 +73,17 @@ function staged(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'f
   return checkLinearizability(lines, { order: 'lines' }).verdict === 'violated' ? 'stale' : 'fresh';
 }
 
-describe.each([multiPaxos, raft])('$name: readers at a holder that is cut off', (protocol) => {
+describe.each([multiPaxos, raft])('$name: reads at an isolated lease holder', (protocol) => {
   const stale = (rate: number): number =>
     Array.from({ length: seeds }, (_, i) => staged(protocol, i + 1, rate)).filter(
       (found) => found === 'stale',
     ).length;
 
-  test('read old values where its clock goes ten times too slow, and each is found', () => {
+  test('are stale, and detected as such, if its clock is ten times too slow', () => {
     expect(stale(0.1)).toBeGreaterThanOrEqual(0.9 * seeds);
   });
 
-  test('read none while its clock keeps to the bound', () => {
+  test('are never stale while its clock stays within the bound', () => {
     expect(stale(1 / 2)).toBe(0);
   });
 });

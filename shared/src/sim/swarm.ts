@@ -4,8 +4,8 @@ import type { BackgroundKind, FaultKind } from './fault-kinds.js';
 import { type NetworkConditions, perfectNetwork } from './network.js';
 
 /**
- * What goes on in one seed's world besides the nemesis' actions. Each kind of fault is on or off, and as strong as drawn,
- * so that a thousand seeds differ more than a thousand runs of one mixture would.
+ * A seed's background faults and client load. Each fault kind is randomly on or off and has a random strength
+ * (swarm testing), so that seeds vary more than runs of one fixed mixture would.
  */
 export type SwarmPlan = {
   readonly network: NetworkConditions;
@@ -14,20 +14,26 @@ export type SwarmPlan = {
   readonly keys: number;
   readonly thinkMs: number;
   readonly readChance: number;
-  /** Each client asks at a node of its own, as people do at their tabs: some go on wherever a partition runs. */
+  /**
+   * Whether each client always uses the same node, as users do, so that every side of a partition keeps some
+   * clients.
+   */
   readonly staysAtHome: boolean;
   /**
-   * Clients that only read, at whoever believes that it leads, the one who has believed it longest first: what a leader
-   * answers that is none any more would else hardly ever be seen. The others write elsewhere then.
+   * Number of read-only clients. They target self-declared leaders, the oldest first, because a deposed
+   * leader's answers would otherwise rarely be seen. The other clients then write elsewhere.
    */
   readonly readers: number;
   readonly readerThinkMs: number;
 };
 
-/** Draws the plan of a seed, among the kinds of fault that are allowed. VOPR's ranges where it has them. */
+/**
+ * Samples a seed's plan from the allowed fault kinds. Uses the ranges of TigerBeetle's VOPR where it has
+ * them.
+ */
 export function drawPlan(seed: number, allowed: ReadonlySet<FaultKind>): SwarmPlan {
   const harshness = drawHarshness(seed);
-  // A generator for each kind: what is drawn for one does not change when another is not allowed.
+  // Each kind has its own generator, so that disabling one does not change the others.
   const strength = (
     kind: BackgroundKind,
     chance: number,
@@ -51,7 +57,10 @@ export function drawPlan(seed: number, allowed: ReadonlySet<FaultKind>): SwarmPl
   };
 }
 
-/** Half of the loads watch: some clients only read, and the others hardly do, all of them few keys. */
+/**
+ * Samples the client load. Half of the loads have dedicated readers, other clients that mostly write, and few
+ * keys.
+ */
 function drawLoad(random: RandomState): Omit<SwarmPlan, 'network' | 'diskLatencyMaxMs'> {
   const watches = nextChance(random, 0.5);
   return {

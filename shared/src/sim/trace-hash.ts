@@ -1,4 +1,4 @@
-/** A running FNV-1a hash of all that happened: two runs of a seed are equal when their hashes are. */
+/** A running FNV-1a hash of a simulation's events, used to check that two runs are identical. */
 export class TraceHash {
   #low = 0x811c9dc5;
   #high = 0x01000193;
@@ -14,7 +14,7 @@ export class TraceHash {
     this.#high = high;
   }
 
-  /** 16 hexadecimal digits. */
+  /** Returns the hash as 16 hex digits. */
   digest(): string {
     const hex = (word: number): string => (word >>> 0).toString(16).padStart(8, '0');
     return hex(this.#high) + hex(this.#low);

@@ -2,12 +2,15 @@ import type { AnyProtocol } from '../core/index.js';
 import { decodeFrame } from '../wire/index.js';
 import { lineOf, messageText } from './transcript.js';
 
-/** Lines kept of one run; of longer ones the oldest are left out. */
+/** Number of lines retained per run. Longer transcripts lose their oldest lines. */
 const linesMax = 500_000;
 
 type Line = { readonly atMs: number; readonly text: string };
 
-/** Collects one run's transcript. Hosts hand their trace on a little late: lines are put in the order of time at the end. */
+/**
+ * Collects one run's transcript. Lines are sorted by time at the end, because runtimes flush their traces
+ * slightly late.
+ */
 export class TranscriptLog {
   #lines: Line[] = [];
   #leftOut = 0;
@@ -23,14 +26,14 @@ export class TranscriptLog {
     this.#lines = this.#lines.slice(linesMax);
   }
 
-  /** All lines so far, in the order of time. */
+  /** Returns all lines so far, sorted by time. */
   lines(): string[] {
     const lines = this.#lines.toSorted((a, b) => a.atMs - b.atMs).map(({ text }) => text);
-    return this.#leftOut === 0 ? lines : [`(${this.#leftOut} earlier lines are left out)`, ...lines];
+    return this.#leftOut === 0 ? lines : [`(${this.#leftOut} earlier lines omitted)`, ...lines];
   }
 }
 
-/** What a frame holds, in words: its message, or which part of a snapshot's transfer it is. */
+/** Describes a frame: its message, or its kind if it is not a message. */
 export function frameText(protocol: AnyProtocol, bytes: Uint8Array): string {
   const frame = decodeFrame(bytes);
   if (frame.kind !== 'message') return frame.kind;

@@ -24,20 +24,20 @@ const info = {
   summary: { prevLogIndex: 4, leaderCommit: 0 },
 } as const;
 
-describe('a transcript', () => {
-  test("tells when by the machine's time, who, and what", () => {
+describe('simulator transcripts', () => {
+  test('formats an event with its machine time, node and description', () => {
     const line = transcriptLine(traced({ type: 'sent', message: 'node1:1:7', to: 'node2', info, bytes: 60 }));
     expect(line).toBe(
-      '    12.500  node1         sends AppendEntries(reign=3 entries=2 prevLogIndex=4 leaderCommit=0) to node2',
+      '    12.500  node1         sends AppendEntries(epoch=3 entries=2 prevLogIndex=4 leaderCommit=0) to node2',
     );
   });
 
-  test("tells the client's part from the server's", () => {
+  test("labels a client's events with the instance name", () => {
     const line = transcriptLine(traced({ type: 'timerFired', timer: 'retry' }, { instance: 'client' }));
     expect(line).toBe('    12.500  node1/client  timer retry fires');
   });
 
-  test('leaves whole states out', () => {
+  test('omits keyframes', () => {
     const observation = null;
     const keyframe = {
       type: 'keyframe',
@@ -53,14 +53,14 @@ describe('a transcript', () => {
   test.each<[TraceBody, string]>([
     [
       { type: 'delivered', message: 'node2:1:1', from: 'node2', info: { ...info, entries: 0, summary: {} } },
-      'gets AppendEntries(reign=3) from node2',
+      'receives AppendEntries(epoch=3) from node2',
     ],
     [
       { type: 'lost', message: 'node2:1:1', from: 'node2', to: 'node1', reason: 'cut' },
       'message node2:1:1 from node2 to node1 is lost: cut',
     ],
-    [{ type: 'role', role: 'leader', reign: 4, leader: 'node1' }, 'is leader in reign 4, led by node1'],
-    [{ type: 'role', role: 'candidate', reign: 5, leader: null }, 'is candidate in reign 5, knows no leader'],
+    [{ type: 'role', role: 'leader', reign: 4, leader: 'node1' }, 'is leader in epoch 4, led by node1'],
+    [{ type: 'role', role: 'candidate', reign: 5, leader: null }, 'is candidate in epoch 5, knows no leader'],
     [{ type: 'applied', first: 3, last: 3, digest: 'd' }, 'applies 3'],
     [{ type: 'applied', first: 3, last: 6, digest: 'd' }, 'applies 3 to 6'],
     [
@@ -75,19 +75,19 @@ describe('a transcript', () => {
       { type: 'snapshot', phase: 'receiving', index: 0, peer: 'node3', bytes: 80 },
       'snapshot receiving from node3, 80 bytes',
     ],
-    [{ type: 'started', recovered: true }, 'starts from what its disk held'],
+    [{ type: 'started', recovered: true }, 'recovers from its disk'],
     [{ type: 'crashed', why: 'its disk could not write' }, 'crashes: its disk could not write'],
-    [{ type: 'peer', peer: 'node2', up: false }, 'link to node2 has ended'],
+    [{ type: 'peer', peer: 'node2', up: false }, 'link to node2 is down'],
     [{ type: 'pace', pace: 1, paused: true }, 'is paused'],
-    [{ type: 'gap', missing: 7, reports: 0 }, '(7 events are left out, 0 of them reports)'],
-  ])('says %j in words', (body, text) => {
+    [{ type: 'gap', missing: 7, reports: 0 }, '(7 events omitted, 0 of them reports)'],
+  ])('describes %j', (body, text) => {
     expect(transcriptText(body)).toBe(text);
   });
 
-  test("says a message's answer, and nothing in brackets where there is nothing to say", () => {
+  test("includes a message's answer and omits empty brackets", () => {
     expect(
       messageText({ kind: 'RequestVoteResponse', reign: 2, entries: 0, answer: 'no', summary: {} }),
-    ).toBe('RequestVoteResponse(reign=2 no)');
+    ).toBe('RequestVoteResponse(epoch=2 no)');
     expect(messageText({ kind: 'Hello', reign: 0, entries: 0, summary: {} })).toBe('Hello');
   });
 });

@@ -2,30 +2,30 @@ import { broadcastName, type MessageInfo, type NodeId, serverInstance } from '..
 import type { TraceBody, TraceEvent } from '../trace/index.js';
 
 /**
- * One trace event as a line for people, `TIME WHO what happened`, with the machine's time in ms; null for what a reader
- * does not miss (whole states, and what other events tell again).
+ * Formats a trace event as a transcript line with its time in ms, node and description. Returns null for
+ * state dumps and redundant events.
  */
 export function transcriptLine(event: TraceEvent): string | null {
   const text = transcriptText(event);
   return text === null ? null : lineOf(event.wallMs, nameOf(event.node, event.instance), text);
 }
 
-/** A line of a transcript: virtual time in ms, who, and what happened. */
+/** Formats a transcript line from a virtual time in ms, a source and a description. */
 export function lineOf(atMs: number, who: string, text: string): string {
   return `${atMs.toFixed(3).padStart(10)}  ${who.padEnd(12)}  ${text}`;
 }
 
-/** What happened, without who and when; null for what a reader does not miss. */
+/** Describes a trace event without its node and time. Returns null for events that transcripts omit. */
 export function transcriptText(event: TraceBody): string | null {
   switch (event.type) {
     case 'sent':
       return `sends ${messageText(event.info)} to ${event.to}`;
     case 'delivered':
-      return `gets ${messageText(event.info)} from ${event.from}`;
+      return `receives ${messageText(event.info)} from ${event.from}`;
     case 'lost':
       return `message ${event.message} from ${event.from} to ${event.to} is lost: ${event.reason}`;
     case 'touched':
-      return `fault ${event.fault} meets message ${event.message}: ${event.by}`;
+      return `fault ${event.fault} affects message ${event.message}: ${event.by}`;
     case 'timerFired':
       return `timer ${event.timer} fires`;
     case 'persisted':
@@ -47,10 +47,13 @@ export function transcriptText(event: TraceBody): string | null {
   }
 }
 
-/** A message as a transcript names it: its kind, then in brackets its reign, its entries, its answer and its summary. */
+/**
+ * Formats a message for a transcript: its kind, followed in brackets by its epoch, entry count, answer and
+ * summary.
+ */
 export function messageText({ kind, reign, entries, answer, summary }: MessageInfo): string {
   const parts = [
-    ...(reign === 0 ? [] : [`reign=${reign}`]),
+    ...(reign === 0 ? [] : [`epoch=${reign}`]),
     ...(entries === 0 ? [] : [`entries=${entries}`]),
     ...(answer === undefined ? [] : [answer]),
     ...Object.entries(summary).map(([name, value]) => `${name}=${value}`),
@@ -64,12 +67,12 @@ function nameOf(node: NodeId, instance: string): string {
 }
 
 function deliveryText(event: Extract<TraceBody, { type: 'delivery' }>): string {
-  const when = event.isRecovered ? 'has delivered in an earlier life' : 'delivers';
+  const when = event.isRecovered ? 'delivered in an earlier incarnation' : 'delivers';
   return `${when} ${broadcastName(event)}, ${event.bytes} bytes: ${event.preview}`;
 }
 
 function roleText({ role, reign, leader }: Extract<TraceBody, { type: 'role' }>): string {
-  return `is ${role} in reign ${reign}, ${leader === null ? 'knows no leader' : `led by ${leader}`}`;
+  return `is ${role} in epoch ${reign}, ${leader === null ? 'knows no leader' : `led by ${leader}`}`;
 }
 
 function snapshotText({ phase, index, peer, bytes }: Extract<TraceBody, { type: 'snapshot' }>): string {
@@ -81,17 +84,17 @@ function snapshotText({ phase, index, peer, bytes }: Extract<TraceBody, { type: 
 function lifeText(event: TraceBody): string | null {
   switch (event.type) {
     case 'started':
-      return event.recovered ? 'starts from what its disk held' : 'starts with an empty disk';
+      return event.recovered ? 'recovers from its disk' : 'starts with an empty disk';
     case 'stopped':
       return 'stops';
     case 'crashed':
       return `crashes: ${event.why}`;
     case 'peer':
-      return `link to ${event.peer} ${event.up ? 'is up' : 'has ended'}`;
+      return `link to ${event.peer} ${event.up ? 'is up' : 'is down'}`;
     case 'pace':
-      return event.paused ? 'is paused' : `goes on at pace ${event.pace}`;
+      return event.paused ? 'is paused' : `runs at speed ${event.pace}`;
     case 'gap':
-      return `(${event.missing} events are left out, ${event.reports} of them reports)`;
+      return `(${event.missing} events omitted, ${event.reports} of them reports)`;
     default:
       return null;
   }

@@ -3,11 +3,14 @@ import type { FaultBudget } from './budget.js';
 import type { VirtualNode } from './node.js';
 
 /**
- * `too-few-nodes`: more nodes were gone for good than the protocol can do without; safety held, and progress was neither
- * expected nor seen. `beyond-clock-bound`: clocks went further wrong than the protocol allows for; all other rules held,
- * and a history that is not linearizable, which `rule` names then, was to be expected. `too-many-liars`: more lied than the protocol
- * bears, and `rule` names what fell, if anything did: that was to be expected. `undecided`: the check of a client's
- * history ran out of its budget.
+ * The result of simulating one seed. Besides `clean` and `violated`:
+ *
+ * - `too-few-nodes`: more nodes were lost than the protocol tolerates. Safety held, and progress was neither
+ *   expected nor seen.
+ * - `beyond-clock-bound`: clock faults exceeded the protocol's bound. A non-linearizable history is then
+ *   expected, and all other invariants held.
+ * - `too-many-byzantine`: more nodes were Byzantine than the protocol tolerates, so any violation is expected.
+ * - `undecided`: the linearizability check exceeded its budget.
  */
 export type SeedVerdict =
   | 'clean'
@@ -19,17 +22,26 @@ export type SeedVerdict =
 
 export type Outcome = { readonly verdict: SeedVerdict; readonly rule: string | null; readonly why: string };
 
-/** What users do to one seed's world, and how it is judged by what they get; one for each kind of protocol. */
+/**
+ * Generates the client load of one simulation and checks the results. There is one implementation per kind of
+ * protocol.
+ */
 export interface Trial {
-  /** Requests that were made. */
+  /** Number of requests submitted. */
   readonly operations: number;
-  /** Writes that were answered, or broadcasts that were taken on. */
+  /** Number of writes that were answered, or of broadcasts that were accepted. */
   readonly acknowledged: number;
-  /** Asks this node for a write and a read, again and again while `isWanted`; `answered` is called once it has both. */
+  /**
+   * Submits a write and a read at this node, retrying while `isWanted` returns true. Calls `answered` once
+   * both succeed.
+   */
   ask(node: VirtualNode, isWanted: () => boolean, answered: () => void): void;
-  /** Users ask for nothing more. */
+  /** Stops submitting requests. */
   stop(): void;
-  /** Lets the healed world come to what it must come to, and judges the run. `done` are the faults that it had. */
+  /**
+   * Runs the healed simulation until its liveness properties hold or time out, and returns the outcome.
+   * `done` lists the faults that were injected.
+   */
   judge(budget: FaultBudget, done: readonly FaultAction[]): Outcome;
 }
 

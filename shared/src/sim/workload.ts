@@ -14,25 +14,31 @@ import type { VirtualNode } from './node.js';
 import type { SwarmPlan } from './swarm.js';
 import { simulatedRun, type World } from './world.js';
 
-/** After about so many operations clients turn to new keys: the check of a key's history can cost the square and more. */
+/**
+ * Clients move to new keys after about this many operations, because checking one key's history can take
+ * quadratic time or worse.
+ */
 const operationsPerKey = 50;
-/** Listings have paths of their own, and soon new ones: a listing joins all that is below it into one check. */
+/** Lists use their own frequently changing paths, because a list merges all keys below it into one check. */
 const listedChance = 0.1;
 const operationsPerList = 80;
-/** Where reads may be old. */
+/** Probability of a `sync`, in runs where reads may be stale. */
 const syncChance = 0.1;
-/** The last so many paths that were asked to be changed are looked at once more in the end. */
+/** Number of most recently written paths that are read back at the end. */
 const readBackMax = 40;
 
 export type Load = Omit<SwarmPlan, 'network' | 'diskLatencyMaxMs'>;
 
-/** Clients that ask for one thing after another, at their own node or at any, and write down what they asked and what they got. */
+/**
+ * Simulates store clients that submit one command at a time, at their own or a random node, and record the
+ * history of requests and results.
+ */
 export class Workload {
   readonly lines: OperationLine[] = [];
   readonly #world: World;
   readonly #plan: Load;
   readonly #random: RandomState;
-  /** Paths that a client has asked to change, the newest last. */
+  /** Paths that clients have tried to change, newest last. */
   readonly #changed = new Set<string>();
   #active = true;
   #nextOp = 1;
@@ -46,7 +52,7 @@ export class Workload {
     for (let client = 0; client < plan.clients + plan.readers; client++) this.#later(client);
   }
 
-  /** Writes that were answered. */
+  /** Number of writes that were answered. */
   get acknowledged(): number {
     return this.#acknowledged;
   }
@@ -55,12 +61,12 @@ export class Workload {
     this.#active = false;
   }
 
-  /** One more write, outside the clients' rhythm; `done` is called when it has been answered with a result. */
+  /** Submits one extra write, retrying as needed. Calls `done` once it has a result. */
   writeOnce(node: VirtualNode, done: () => void): void {
     this.#insist(node, { op: 'put', path: '/healed', value: this.#nextValue++ }, done);
   }
 
-  /** A write and then a read, both outside the clients' rhythm, asked again while `isWanted` until there is a result. */
+  /** Submits an extra write and then a read, retrying each while `isWanted` returns true. */
   writeAndRead(node: VirtualNode, isWanted: () => boolean, done: () => void): void {
     const path = `/lull${this.#nextValue}`;
     const read = (): void => this.#insist(node, { op: 'get', path }, done, isWanted);
@@ -68,8 +74,9 @@ export class Workload {
   }
 
   /**
-   * Looks once more at what was changed last, each of `nodes` at a part of it, one after the other, for a leader may have room for one request
-   * alone: what was acknowledged and is lost shows in the history. `done` is called when all has been answered.
+   * Reads back the most recently written paths, so that a lost acknowledged write shows in the history. The
+   * paths are divided among `nodes`, and each reads sequentially because a leader may accept only one request
+   * at a time. Calls `done` when all reads are answered.
    */
   readBack(nodes: readonly VirtualNode[], done: () => void): void {
     const paths = [...this.#changed];
@@ -86,7 +93,7 @@ export class Workload {
     });
   }
 
-  /** Lists a path again and again until it is as `isSo` wants it. */
+  /** Lists a path repeatedly until the result satisfies `predicate`. */
   listUntil(
     node: VirtualNode,
     path: string,
@@ -100,7 +107,7 @@ export class Workload {
     });
   }
 
-  /** Asks until there is a result, or nobody wants one any more. */
+  /** Retries a command until it has a result or `isWanted` returns false. */
   #insist(node: VirtualNode, command: PlainCommand, done: () => void, isWanted = (): boolean => true): void {
     if (!isWanted()) return;
     this.#ask(node, command, (ok) => {
@@ -109,7 +116,7 @@ export class Workload {
     });
   }
 
-  /** A write whose outcome nobody knows is not repeated: another takes its place. */
+  /** Gives a retried write a new value, because the outcome of the earlier attempt is unknown. */
   #anew(command: PlainCommand): PlainCommand {
     return command.op === 'put' ? { ...command, value: this.#nextValue++ } : command;
   }
@@ -127,13 +134,14 @@ export class Workload {
     });
   }
 
-  /** Where a client asks; null while it can't. */
+  /** Returns the node at which a client submits its next command, or null if there is none. */
   #nodeOf(client: number, isReader: boolean): VirtualNode | null {
     const { nodes } = this.#world;
     const up = nodes.filter((node) => node.up);
     const watched = this.#plan.readers > 0 ? this.#world.leaders : [];
     if (isReader) return watched[0] ?? null;
-    // A write that waits would make the client Process there look for another leader, and readers with it.
+    // Keep writers off the readers' nodes: a stuck write would make that client process, and the readers with
+    // it, look for another leader.
     const others = up.filter((node) => !watched.includes(node));
     const askable = others.length > 0 ? others : up;
     if (askable.length === 0) return null;
@@ -161,7 +169,7 @@ export class Workload {
     }
   }
 
-  /** What was asked to be changed last: where reads may be old, it shows first. */
+  /** Returns a read of the most recently written path, which is the most likely to expose a stale read. */
   #getNewest(): PlainCommand {
     return { op: 'get', path: [...this.#changed].at(-1) ?? this.#drawPath() };
   }
@@ -218,18 +226,18 @@ export class Workload {
         return done(false);
       }
       const result = resultIn(answer.result);
-      // Nobody but a liar makes such bytes, and its client has believed it.
+      // Only a Byzantine node produces such bytes, and the client has accepted them.
       if (result === null) {
         line('info', written);
         return this.#world.fell({
           rule: 'linearizability',
           node: node.id,
-          why: `${what} was answered with what no store answers`,
+          why: `${what} was answered with an invalid result`,
         });
       }
       const why = judge?.(result, answer.result) ?? null;
       if (why !== null) this.#world.fell({ rule: 'client-order', node: node.id, why: `${what} ${why}` });
-      // A store without room says nothing of what a command's condition met.
+      // A `full` result does not reveal whether the command's condition held.
       if (!result.ok) line(result.reason === 'full' ? 'info' : 'fail', written);
       else if (result.op === 'get') line('ok', result.value);
       else if (result.op === 'list') line('ok', result.paths);
@@ -256,7 +264,7 @@ export class Workload {
   }
 }
 
-/** Null for bytes that are no result, or that refuse a command which no store refuses. */
+/** Decodes a result, or returns null if the bytes are invalid or reject a valid command. */
 function resultIn(bytes: Uint8Array): CommandResult | null {
   try {
     return decodeResult(bytes);

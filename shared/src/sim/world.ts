@@ -34,63 +34,66 @@ import { type Outcome, violated } from './trial.js';
 export type WorldOptions = {
   readonly protocol: AnyProtocol;
   readonly nodes: readonly NodeId[];
-  /** Whom the run begins with. */
+  /** The initial voters. */
   readonly voters: readonly NodeId[];
   readonly seed: number;
   readonly network: NetworkConditions;
   readonly diskLatencyMaxMs: number;
   readonly protocolOptions: unknown;
-  /** Where the run is told in words; null where nobody reads it. */
+  /** Receives the run's human-readable transcript. Null disables it. */
   readonly transcript: TranscriptLog | null;
-  /** Reads the hosts' traces, too. */
+  /** Also receives the runtimes' trace events. */
   readonly onTrace?: ((events: readonly TraceEvent[], world: World) => void) | undefined;
-  /** Who lies; nobody without it. */
+  /** The Byzantine nodes. By default there are none. */
   readonly liars?: Liars;
-  /** Whether somebody who is none of the nodes sends them frames. */
+  /** Whether a hostile client sends frames to the nodes. */
   readonly hearsHostile?: boolean;
-  /** False where clocks may go further wrong than the protocol allows for: then reads may be stale. */
+  /** False if clock faults may exceed the protocol's bound, in which case reads may be stale. */
   readonly keepsClocks?: boolean;
-  /** The run does not end with the first rule that falls, but with one of these; null for the first. */
+  /**
+   * If set, the run continues after other violations until one of these invariants is violated. Otherwise it
+   * stops at the first.
+   */
   readonly goesOnUntil?: ReadonlySet<string> | null;
 };
 
 export const simulatedRun = 'sim';
 
-/** Among so many nodes there is one whose tries to get a link fail at once. */
+/** One node in this many has connection attempts that fail immediately. */
 const impatientOneIn = 4;
 
-/** More than a world has: a guest's generator is none of theirs. */
+/** Larger than any node count, so that a guest's seed differs from every node's. */
 const nodesMax = 100;
 
-/** Turns within a millisecond, at most. */
+/** Limits for `drainTraces`: the number of events and (below) the virtual time. */
 const hearOutMax = 10_000;
 const hearOutMs = 100;
 
-/** What ended a seed before its time: a rule that fell, or a node that could not go on for a reason of its own. */
+/** The violation that ended a simulation, with its time and step. A node's internal failure counts as one. */
 export type Fall = Violation & { readonly atMs: number; readonly step: number };
 
-/** The ids of a world's nodes: node1, node2 and so on. */
+/** Returns the ids of a simulation's nodes: node1, node2 and so on. */
 export function nodeIds(count: number): NodeId[] {
   return Array.from({ length: count }, (_, i) => `node${i + 1}`);
 }
 
-/** One seed's nodes, links and time, watched after every step. */
+/** The simulated nodes, network and time of one seed. Checks the invariants after every step. */
 export class World {
   readonly scheduler = new Scheduler();
   readonly network: VirtualNetwork;
   readonly nodes: readonly VirtualNode[];
   readonly hash = new TraceHash();
   readonly transcript: TranscriptLog | null;
-  /** Judges what users see where reads may be old; null where they are linearizable. */
+  /** Checks clients' results in runs where reads may be stale. Null if reads are linearizable. */
   readonly clientOrder: ClientOrder | null;
-  /** Who listens for its users to what clients say unasked. */
+  /** Called with the notifications that clients emit for their users. */
   onNotice: ((node: VirtualNode, notice: Notice) => void) | null = null;
   /** Called with every frame that a node sends, guests excepted. */
   onSend: ((to: NodeId, frame: Uint8Array) => void) | null = null;
   readonly #options: WorldOptions;
   readonly #links: VirtualLinks;
   readonly #byId: Map<NodeId, VirtualNode>;
-  /** They have links, and no server. */
+  /** Nodes that have links and a client but no server. */
   readonly #guests: VirtualNode[] = [];
   readonly #diskRandom: RandomState;
   readonly #checker: InvariantChecker<unknown, unknown>;
@@ -98,9 +101,9 @@ export class World {
   readonly #reads: ReadWatch | null;
   readonly #liars: Liars;
   readonly #digests = new StoreDigestChecker();
-  /** The servers' states, as each last stepped. */
+  /** Each server's state as of its last step. */
   readonly #states = new Map<NodeId, unknown>();
-  /** Who has signed two statements that exclude each other, as some node holds them. */
+  /** The signers against which some node holds proof of equivocation. */
   readonly #proven = new Set<NodeId>();
   #steps = 0;
   #fall: Fall | null = null;
@@ -113,13 +116,13 @@ export class World {
     this.#diskRandom = seedRandom(seed, 'disk');
     this.#checker = protocol.rules.createChecker(voters, protocolOptions);
     this.clientOrder = protocol.voters.observe?.(protocolOptions) ? new ClientOrder() : null;
-    // Local reads may be old, and so may all where clocks go too far wrong.
+    // Reads may be stale if they are served locally or if clocks exceed their bound.
     const mayReadOld = this.clientOrder !== null || options.keepsClocks === false;
     this.#reads = mayReadOld ? null : new ReadWatch(protocol, protocolOptions);
     this.#liars = options.liars ?? nobodyLies;
     for (const [liar, { strategies }] of this.#liars) {
       this.#checker.lies?.(liar);
-      this.#tell(liar, `lies: ${strategies.join(', ')}`);
+      this.#tell(liar, `is Byzantine: ${strategies.join(', ')}`);
     }
     this.#links = new VirtualLinks(
       this.scheduler,
@@ -144,7 +147,7 @@ export class World {
     this.#byId = new Map(this.nodes.map((node) => [node.id, node]));
   }
 
-  /** A tab that takes part without a server, as its users do who only ask; `send` carries its frames, or others. */
+  /** Adds and starts a client-only node. `send` receives its outgoing frames and may replace them. */
   addGuest(id: NodeId, send: (to: NodeId, frame: Uint8Array) => void): VirtualNode {
     const { protocol, voters, protocolOptions, seed } = this.#options;
     const guest = this.#createNode(id, seed * 31 + nodesMax, {
@@ -162,7 +165,7 @@ export class World {
     return this.#steps;
   }
 
-  /** In the order in which they fell first. */
+  /** The violated invariants, in order of first violation. */
   get rulesFallen(): ReadonlySet<string> {
     return this.#rulesFallen;
   }
@@ -171,34 +174,34 @@ export class World {
     return this.#fall;
   }
 
-  /** Those of whom some node can prove to anybody that they lie. */
+  /** The nodes against which some node holds proof of equivocation. */
   get proven(): readonly NodeId[] {
     return [...this.#proven].sort();
   }
 
-  /** The fall as the outcome of a run; null where nothing fell. */
+  /** The first violation as a run outcome, or null if there is none. */
   get fallen(): Outcome | null {
     if (this.#fall === null) return null;
     const { rule, node, atMs, step, why } = this.#fall;
     return violated(rule, `${rule} at ${node}, ${atMs.toFixed(1)} ms, step ${step}: ${why}`);
   }
 
-  /** What the protocol promises and has not come true yet, now that nothing is wrong with these any more; null for nothing. */
+  /** Returns a liveness property that does not hold yet for these fault-free nodes, or null. */
   atQuiescence(nodes = this.remaining): Violation | null {
     return this.#checker.atQuiescence?.(nodes.map(({ id }) => id)) ?? null;
   }
 
-  /** The nodes that are not gone for good. */
+  /** The nodes that have not been removed permanently. */
   get remaining(): readonly VirtualNode[] {
     return this.nodes.filter(({ gone }) => !gone);
   }
 
-  /** Of those the ones that do not lie. */
+  /** The remaining nodes that are not Byzantine. */
   get honest(): readonly VirtualNode[] {
     return this.remaining.filter(({ id }) => !this.#liars.has(id));
   }
 
-  /** Whom the run began with, and under which options. */
+  /** The run's initial voters and protocol options. */
   get begun(): Pick<WorldOptions, 'voters' | 'protocolOptions'> {
     return this.#options;
   }
@@ -207,18 +210,18 @@ export class World {
     return this.#options.protocol.kind === 'log';
   }
 
-  /** Whether leaders hold leases here, and hand their office to nobody. */
+  /** Whether the protocol has leader leases but no leadership transfer. */
   get isTakenOver(): boolean {
     const { voters, rules } = this.#options.protocol;
     return !voters.canChange && rules.holdsLease !== undefined;
   }
 
-  /** Who leads: of those who believe that they do, the one in the highest reign; null when nobody does. */
+  /** The self-declared leader with the highest epoch, or null if there is none. */
   get leader(): VirtualNode | null {
     return this.leaders.at(-1) ?? null;
   }
 
-  /** Those who believe that they lead, by rising reign: all but the last believe it too long. */
+  /** The nodes that consider themselves leader, by ascending epoch. All but the last are stale. */
   get leaders(): readonly VirtualNode[] {
     const server = this.#options.protocol.instances.server.process;
     const seen = this.nodes.flatMap((node) => {
@@ -230,32 +233,32 @@ export class World {
     return seen.sort((a, b) => a.reign - b.reign).map(({ node }) => node);
   }
 
-  /** What the server of a node shows of itself, as of its last step; null before its first. */
+  /** Returns a server's observation as of its last step, or null before its first. */
   observed(id: NodeId): Observation | null {
     const state = this.#states.get(id);
     return state === undefined ? null : this.#options.protocol.instances.server.process.observe(state);
   }
 
-  /** Throws `RangeError` when there is none of that name. */
+  /** Returns the node with this id, or throws a `RangeError`. */
   node(id: NodeId): VirtualNode {
     const node = this.#byId.get(id);
     if (node === undefined) throw new RangeError(`there is no ${id}`);
     return node;
   }
 
-  /** Of the writes under way the first `survivingWrites` stay. */
+  /** Crashes a node. Its first `survivingWrites` pending writes reach the disk. */
   crash(node: VirtualNode, survivingWrites: number): void {
     node.crash(survivingWrites);
     this.#crashed(node.id);
   }
 
-  /** The node is gone for good, its disk with it where `isDiskLost`. */
+  /** Removes a node permanently, and erases its disk if `isDiskLost` is set. */
   remove(node: VirtualNode, isDiskLost: boolean): void {
     node.leave(isDiskLost);
     this.#crashed(node.id);
   }
 
-  /** Every fault ends; who is not gone for good is up then. */
+  /** Ends all faults and starts every node that was not removed permanently. */
   heal(): void {
     this.#tell('nemesis', 'all faults end');
     this.hash.add(`heal ${this.scheduler.nowMs}`);
@@ -271,10 +274,13 @@ export class World {
   noteLull(members: readonly NodeId[], cuts: readonly LinkName[]): void {
     this.hash.add(`lull ${this.scheduler.nowMs} ${members}`);
     const links = cuts.map(([from, to]) => `${from}>${to}`).join(' ');
-    this.#tell('nemesis', `${members.join(', ')} are left in peace; cut are ${links}`);
+    this.#tell('nemesis', `stable period for ${members.join(', ')}; cut links: ${links}`);
   }
 
-  /** Runs until `untilMs` of virtual time, `stepsMax` steps, a fall, or until `done` says so. Answers whether `done` did. */
+  /**
+   * Runs until `untilMs` of virtual time, `maxSteps` steps, a violation, or `done` returns true. Returns
+   * whether `done` did.
+   */
   run(untilMs: number, stepsMax: number, done: () => boolean = () => false): boolean {
     while (!this.#isOver() && this.#steps < stepsMax) {
       if (done()) return true;
@@ -289,7 +295,7 @@ export class World {
     return [...this.#rulesFallen].some((rule) => goesOnUntil.has(rule));
   }
 
-  /** Goes on for a moment beyond the end: what the last steps have told, and who proves whose lies, is on its way to whoever reads the traces. */
+  /** Runs briefly past the end, so that the last trace events and evidence reach the trace readers. */
   hearOut(): void {
     const untilMs = this.scheduler.nowMs + hearOutMs;
     for (let turn = 0; turn < hearOutMax; turn++) if (!this.scheduler.runNext(untilMs)) return;
@@ -331,7 +337,7 @@ export class World {
     });
   }
 
-  /** Requests in the name of somebody who is not there are answered to nobody. */
+  /** Drops replies to forged requests whose supposed sender does not exist. */
   #send(from: NodeId, to: NodeId, frame: Uint8Array): void {
     this.onSend?.(to, frame);
     if (this.#byId.has(to)) this.network.send(from, to, frame);
@@ -348,13 +354,16 @@ export class World {
     this.transcript?.add(this.scheduler.nowMs, who, text);
   }
 
-  /** An honest node never contradicts itself, whatever its crashes. */
+  /**
+   * Evidence against a correct node is a violation, because such a node never equivocates, even across
+   * crashes.
+   */
   #onEvidence(node: NodeId, { signer, slot, statements: [first, second] }: Contradiction): void {
     this.hash.add(`evidence ${node} ${signer} ${slot}`);
-    this.#tell(node, `can prove that ${signer} lies: it has signed two statements for ${slot}`);
+    this.#tell(node, `can prove that ${signer} equivocated: it signed two statements for ${slot}`);
     this.#proven.add(signer);
     if (this.#liars.has(signer)) return;
-    const why = `${signer}, which does not lie, has signed two statements for ${slot}, told by ${first.from} and ${second.from}`;
+    const why = `${signer}, a correct node, signed two statements for ${slot}, received from ${first.from} and ${second.from}`;
     this.fell({ rule: 'false-evidence', node, why });
   }
 
@@ -384,18 +393,18 @@ export class World {
     const asker =
       event.type === 'deliver' ? this.#options.protocol.voters.changeAskedBy?.(event.message) : null;
     if (typeof asker === 'string' && this.#isGuest(asker))
-      this.fell({ rule: 'administrators', node, why: `it heeds ${asker}, which may not change who votes` });
+      this.fell({ rule: 'administrators', node, why: `it accepted a reconfiguration from ${asker}, which is not an administrator` });
   }
 
   #isGuest(node: NodeId): boolean {
     return this.#guests.some(({ id }) => id === node);
   }
 
-  /** Something that must hold does not: the seed ends with the first, unless it is to go on until certain rules fall. */
+  /** Records an invariant violation. The first one ends the run, unless `stopOnInvariants` is set. */
   fell(violation: Violation): void {
     this.#rulesFallen.add(violation.rule);
     if (this.#fall !== null) return;
     this.#fall = { ...violation, atMs: this.scheduler.nowMs, step: this.#steps };
-    this.#tell(violation.node, `breaks ${violation.rule}: ${violation.why}`);
+    this.#tell(violation.node, `violates ${violation.rule}: ${violation.why}`);
   }
 }

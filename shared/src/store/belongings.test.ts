@@ -21,7 +21,7 @@ import {
   storeLimits,
 } from './index.js';
 
-/** A client as the store knows it: it has heard of all events that it was told. */
+/** A test client that acknowledges every event it receives. */
 class Client {
   readonly name: string;
   readonly session: number;
@@ -91,24 +91,24 @@ const remove = (path: string) => ({ op: 'delete', path });
 const list = (path: string): unknown => ann.run({ op: 'list', path });
 const indexOf = (result: CommandResult): number => ('index' in result ? result.index : 0);
 
-/** A server's claim that a session has been silent since its last command. */
+/** Submits a server's claim that a session has been idle since its last command. */
 function claim({ session }: Client, server = bob): void {
   const silent = store.expiring().find((each) => each.session === session);
   server.do(encodeClaim({ session, lastUse: silent?.lastUse ?? 1 }));
 }
 
-describe('a create', () => {
-  it('is refused where something is', () => {
+describe('create', () => {
+  it('fails if the path already has a value', () => {
     expect(ann.run(create('/a'))).toMatchObject({ ok: true, path: '/a', version: 1 });
     expect(ann.run(create('/a'))).toMatchObject({ ok: false, reason: 'exists', value: 0, version: 1 });
   });
 
-  it('is refused where the value is null', () => {
+  it('fails if the existing value is null', () => {
     ann.run(create('/lock', { value: null }));
     expect(bob.run(create('/lock'))).toMatchObject({ ok: false, reason: 'exists' });
   });
 
-  it('that is sequential gets a number that rises, also where all before it have gone', () => {
+  it('appends an increasing sequence number, even after earlier entries were deleted', () => {
     const names = [0, 1].map(() => {
       const made = bob.run(create('/queue/n-', { sequential: true }));
       bob.run(remove(made.path));
@@ -117,20 +117,20 @@ describe('a create', () => {
     expect(names).toEqual(['/queue/n-0000000003', '/queue/n-0000000005']);
   });
 
-  it('that is sequential has to leave room for its number', () => {
+  it('rejects a sequential path that leaves no space for the number', () => {
     expect(() => encodeOperation(create(`/${'x'.repeat(54)}`, { sequential: true }))).not.toThrow();
     expect(() => encodeOperation(create(`/${'x'.repeat(55)}`, { sequential: true }))).toThrow(CommandError);
     expect(() => encodeOperation(create(`/${'x'.repeat(64)}`))).not.toThrow();
   });
 
-  it('that is ephemeral says whose it is and how long they may be silent, whoever changes it', () => {
+  it("keeps an ephemeral entry's owner and timeout when another client changes it", () => {
     ann.run(create('/a', { ephemeral: true, sessionMs: 4_000 }));
     bob.run(put('/a'));
     const owner = { session: ann.session, client: 'ann', sessionMs: 4_000 };
     expect(bob.run({ op: 'get', path: '/a' })).toMatchObject({ value: 1, version: 2, owner });
   });
 
-  it('that is ephemeral finds no more room once its session has many', () => {
+  it('fails with full when a session has the maximum number of ephemeral entries', () => {
     for (let at = 0; at < ephemeralsMax; at += 1) ann.run(create(`/a/${at}`, { ephemeral: true }));
     expect(ann.run(create('/b', { ephemeral: true }))).toMatchObject({ ok: false, reason: 'full' });
     ann.run(remove('/a/7'));
@@ -138,7 +138,7 @@ describe('a create', () => {
   });
 
   it.each([{ sessionMs: 249 }, { sessionMs: 3_600_001 }, { sessionMs: '9' }, { ephemeral: 1 }])(
-    'has to make sense: %j',
+    'rejects invalid options: %j',
     (more) => {
       expect(() => encodeOperation(create('/a', more))).toThrow(CommandError);
     },
@@ -146,7 +146,7 @@ describe('a create', () => {
 });
 
 describe('a watch', () => {
-  it('tells what it finds, and fires once, at the entry that changes it', () => {
+  it('returns the current value and fires once, on the first change', () => {
     bob.run(put('/a'));
     const set = ann.run(watch('/a'));
     expect(set).toMatchObject({ ok: true, of: 'value', value: 1, version: 1 });
@@ -159,13 +159,13 @@ describe('a watch', () => {
   });
 
   it.each<[string, string, string, object]>([
-    ['a value that comes', 'value', '/b', put('/b')],
-    ['a value that goes', 'value', '/a/b', remove('/a/b')],
-    ['a child that comes', 'children', '/a', put('/a/c')],
-    ['a child that goes', 'children', '/a', remove('/a/b')],
-    ['a child that comes for what is below it', 'children', '/', put('/x/y/z')],
-    ['a child of what was not there', 'children', '/x/y', put('/x/y/z')],
-    ['a child that goes with the last below it', 'children', '/', remove('/a/b')],
+    ['a created value', 'value', '/b', put('/b')],
+    ['a deleted value', 'value', '/a/b', remove('/a/b')],
+    ['a created child', 'children', '/a', put('/a/c')],
+    ['a deleted child', 'children', '/a', remove('/a/b')],
+    ['a child created implicitly as a parent', 'children', '/', put('/x/y/z')],
+    ['a child of a path that did not exist', 'children', '/x/y', put('/x/y/z')],
+    ['a child removed with its last descendant', 'children', '/', remove('/a/b')],
   ])('fires for %s', (_what, of, path, change) => {
     bob.run(put('/a/b'));
     ann.run(watch(path, of));
@@ -175,12 +175,12 @@ describe('a watch', () => {
   });
 
   it.each<[string, string, string, object]>([
-    ['a change below', 'value', '/a', put('/a/b')],
-    ['a child that has another value', 'children', '/a', put('/a/b')],
+    ['a change to a descendant', 'value', '/a', put('/a/b')],
+    ["a change to a child's value", 'children', '/a', put('/a/b')],
     ['a grandchild', 'children', '/a', put('/a/b/c')],
-    ['a change that did not happen', 'value', '/a/b', { ...put('/a/b'), ifVersion: 9 }],
-    ['a delete of nothing', 'value', '/c', remove('/c')],
-    ['a child whose own children stay', 'children', '/a/b', remove('/a/b')],
+    ['a write whose condition failed', 'value', '/a/b', { ...put('/a/b'), ifVersion: 9 }],
+    ['a delete of a missing path', 'value', '/c', remove('/c')],
+    ['a delete of the watched path itself', 'children', '/a/b', remove('/a/b')],
   ])('does not fire for %s', (_what, of, path, change) => {
     bob.run(put('/a/b'));
     ann.run(watch(path, of));
@@ -189,18 +189,18 @@ describe('a watch', () => {
     expect(ann.events).toEqual([]);
   });
 
-  it('is told in the first answer after it fired, in order, to a command or to a read', () => {
+  it('is reported, in order, in the next answer to a command or read', () => {
     const [first, second] = [ann.run(watch('/a')), ann.run(watch('/b'))];
     bob.run(put('/b'));
     const answer = ann.look(encodeOperation({ op: 'get', path: '/b' }));
     expect(ann.events.map(([set]) => set)).toEqual([indexOf(second)]);
-    expect(answer).toMatchObject({ news: { sessionMs: storeLimits.sessionMs.byDefault } });
+    expect(answer).toMatchObject({ update: { sessionMs: storeLimits.sessionMs.byDefault } });
     ann.run(put('/a'));
     expect(ann.events.map(([set]) => set)).toEqual([indexOf(second), indexOf(first)]);
     expect(ann.do(renewal)).toEqual({ kind: 'result', result: new Uint8Array() });
   });
 
-  it('names whom no answer tells', () => {
+  it('lists only the clients that no answer has informed for notification', () => {
     ann.run(watch('/a'));
     bob.run(watch('/a'));
     bob.run(put('/a'));
@@ -208,11 +208,11 @@ describe('a watch', () => {
     expect(store.takeUntold()).toEqual([]);
   });
 
-  it('is refused where a session watches too much', () => {
+  it('is rejected when the session has too many watches', () => {
     const path = `/${'x'.repeat(64)}`.repeat(16);
     const set = (): void => void ann.run(watch(path));
     for (let at = 0; at < Math.floor(watchBytesMax / (path.length + 46)); at += 1) set();
-    expect(set).toThrow('watches too much');
+    expect(set).toThrow('too many watches');
     bob.run(put(path));
     ann.do(renewal);
     ann.do(renewal);
@@ -221,7 +221,7 @@ describe('a watch', () => {
 });
 
 describe('a session', () => {
-  it('expires only while it owns something', () => {
+  it('can expire only while it has watches or ephemeral entries', () => {
     expect(store.expiring()).toEqual([]);
     ann.run(watch('/a'));
     const { session } = ann;
@@ -238,7 +238,7 @@ describe('a session', () => {
     expect(ann.do(renewal)).toMatchObject({ kind: 'result' });
   });
 
-  it('takes its ephemeral entries along, and fires who watches them', () => {
+  it('deletes its ephemeral entries on expiry and fires the watches on them', () => {
     ann.run(create('/members/ann', { ephemeral: true }));
     ann.run(put('/kept'));
     bob.run(watch('/members', 'children'));
@@ -251,7 +251,7 @@ describe('a session', () => {
     ]);
   });
 
-  it('does not expire by a claim that names an earlier command than its last', () => {
+  it('ignores an expiry claim that predates its last command', () => {
     ann.run(create('/a', { ephemeral: true }));
     const [{ lastUse = 0 } = {}] = store.expiring();
     ann.do(renewal);
@@ -259,7 +259,7 @@ describe('a session', () => {
     expect(list('/')).toMatchObject({ paths: ['/a'] });
   });
 
-  it('expires once enough servers have claimed so, each counted once', () => {
+  it('expires once enough distinct servers have claimed it', () => {
     store = createStore(2);
     [ann, bob] = [new Client('ann', () => store), new Client('bob', () => store)];
     const eve = new Client('eve', () => store);
@@ -275,7 +275,7 @@ describe('a session', () => {
     expect(bob.run({ op: 'get', path: '/a' })).toMatchObject({ version: 0 });
   });
 
-  it('that is given up for others loses all the same what it owned', () => {
+  it("loses its ephemeral entries when it is evicted by the client's newer sessions", () => {
     ann.run(create('/a', { ephemeral: true }));
     for (const nonce of ['b', 'c', 'd', 'e'])
       store.apply(store.appliedIndex + 1, encodeOpenSession('ann', nonce));
@@ -283,7 +283,7 @@ describe('a session', () => {
   });
 });
 
-describe('a store with sessions that own something', () => {
+describe('a store with session resources', () => {
   const paths = fc.constantFrom('/a', '/a/b', '/a/b/c', '/d');
   const operations = fc.oneof(
     fc.constant(renewal),
@@ -301,7 +301,7 @@ describe('a store with sessions that own something', () => {
   );
   const steps = fc.array(fc.tuple(fc.boolean(), operations), { maxLength: 30 });
 
-  it('goes on from a snapshot as if nothing had been', () => {
+  it('behaves identically after being restored from a snapshot', () => {
     fc.assert(
       fc.property(steps, steps, (before, after) => {
         store = createStore();
@@ -401,12 +401,12 @@ describe('ownership', () => {
   it('repeats an event until it is acknowledged, and not afterwards', () => {
     ann.run(watch('/a'));
     bob.run(put('/a'));
-    const withEvent = { news: { events: [[1, 3, 4]] } };
+    const withEvent = { update: { events: [[1, 3, 4]] } };
     for (const answerTo of [() => ann.look(renewal), () => ann.do(renewal)]) {
       ann.heard = 0;
       expect(answerTo()).toMatchObject(withEvent);
     }
-    expect(ann.look(renewal)).not.toHaveProperty('news');
+    expect(ann.look(renewal)).not.toHaveProperty('update');
   });
 
   it('is renewed neither by a read nor by another client that names the session', () => {
@@ -451,15 +451,15 @@ describe('ownership', () => {
 describe('an expiry claim', () => {
   it.each([
     ['another operation', ['retire', 1, 3]],
-    ['a session that is no number', ['expire', '1', 3]],
-    ['an index that is no number', ['expire', 1, '3']],
+    ['a session that is not a number', ['expire', '1', 3]],
+    ['an index that is not a number', ['expire', 1, '3']],
   ])('with %s ends no session', (_, fields) => {
     ann.run(watch('/a'));
     expect(bob.do(encodeValue(fields))).toMatchObject({ kind: 'result' });
     expect(store.expiring()).toMatchObject([{ session: 1, lastUse: 3 }]);
   });
 
-  it('for a later command than the last one ends no session', () => {
+  it("is ignored if it names an index after the session's last command", () => {
     ann.run(watch('/a'));
     bob.do(encodeClaim({ session: ann.session, lastUse: 99 }));
     expect(store.expiring()).toHaveLength(1);

@@ -3,31 +3,34 @@ import { claimsMax, ephemeralsMax, watchBytesMax, watchHeadBytes } from './bound
 import { isPath, type Owner, storeLimits, type Watched } from './command.js';
 import type { ExpiryClaim } from './upkeep.js';
 
-/** Whose command is carried out, as which entry. */
+/** The client, session and log index of the command being executed. */
 export type By = { readonly client: NodeId; readonly session: number; readonly index: Index };
 
-/** A watch that fired: its number among those of its session, the entry that set it, and the one that fired it. */
+/**
+ * A fired watch: the event's sequence number in its session, the index of the entry that set the watch, and
+ * the index of the entry that fired it.
+ */
 export type WatchEvent = readonly [number: number, watch: Index, index: Index];
 
-/** What an answer tells a client of its session beside the result. */
+/** Session information that is sent to a client along with a result. */
 export type SessionNews = {
-  /** How long it may be silent, in ms of the lab's time; 0 while it owns nothing. */
+  /** The session timeout in cluster ms, or 0 if the session has no ephemeral entries or watches. */
   readonly sessionMs: number;
-  /** Those that the client has not said it has heard of. */
+  /** The watch events that the client has not acknowledged. */
   readonly events: readonly WatchEvent[];
 };
 
 type Owned = {
   readonly client: NodeId;
   sessionMs: number;
-  /** The entry of its last command. */
+  /** The log index of the session's last command. */
   lastUse: Index;
-  /** Servers that have claimed since then that its time is over. */
+  /** Servers that have claimed since that command that the session has timed out. */
   claims: readonly NodeId[];
-  /** Watches that ever fired. */
+  /** Number of watches that have fired so far. */
   fired: number;
   events: readonly WatchEvent[];
-  /** By the entry that set each: the place that it watches. */
+  /** The key of each watch, by the index of the entry that set it. */
   readonly watches: Map<Index, string>;
   readonly ephemerals: Set<string>;
 };
@@ -43,12 +46,12 @@ export type BelongingsState = readonly [
   watches: readonly (readonly [watch: Index, place: string])[],
 ];
 
-/** What is watched, as one text. */
+/** Returns the key that identifies a watch target: its kind and path. */
 export function placeOf(of: Watched, path: string): string {
   return `${of} ${path}`;
 }
 
-/** Whether `placeOf` may have made it. */
+/** Returns whether the text is a valid result of `watchKey`. */
 export function isPlace(text: string): boolean {
   const [of, ...rest] = text.split(' ');
   const path = rest.join(' ');
@@ -64,21 +67,24 @@ function bytesOf({ watches, events }: Owned): number {
 }
 
 /**
- * What sessions own in the store, and lose when they end: watches and ephemeral entries. Of a session that has never owned anything
- * nothing is here.
+ * Tracks each session's watches and ephemeral entries, which are removed when the session ends. Sessions that
+ * never had any are not stored.
  */
 export class Belongings {
   readonly #owned = new Map<number, Owned>();
-  /** By place: each watch there, and whose it is. */
+  /** By watch key: each watch and its session. */
   readonly #watches = new Map<string, Map<Index, number>>();
-  /** Sessions whose client lacks an event that no answer has told yet. */
+  /** Sessions with a watch event that no answer has carried yet. */
   readonly #untold = new Set<number>();
 
   get isWatched(): boolean {
     return this.#watches.size > 0;
   }
 
-  /** A command of the session is the entry `index`: it is not silent, and its client has heard of events up to number `heard`. */
+  /**
+   * Records that the session was used at `index`, and discards the events that its client has acknowledged
+   * (up to `lastEventSeen`).
+   */
   renew(session: number, index: Index, heard: number): void {
     const owned = this.#owned.get(session);
     if (owned === undefined) return;
@@ -87,7 +93,7 @@ export class Belongings {
     if (owned.events.length > 0) owned.events = owned.events.filter(([number]) => number > heard);
   }
 
-  /** Sets a watch; answers false where the session has no room for it. */
+  /** Sets a watch. Returns false if the session's watches would exceed their size limit. */
   watch(place: string, by: By, sessionMs: number | undefined): boolean {
     const owned = this.#of(by, sessionMs);
     const { index, session } = by;
@@ -100,7 +106,7 @@ export class Belongings {
     return true;
   }
 
-  /** Makes a path's entry the session's; answers false where it has too many. */
+  /** Registers an ephemeral entry for the session. Returns false if it already has the maximum number. */
   own(path: string, by: By, sessionMs: number | undefined): boolean {
     const { ephemerals } = this.#of(by, sessionMs);
     if (ephemerals.size >= ephemeralsMax) return false;
@@ -112,14 +118,14 @@ export class Belongings {
     this.#owned.get(session)?.ephemerals.delete(path);
   }
 
-  /** Who has ephemeral entries in this session, and how long they may be silent. */
+  /** Returns the client and timeout of a session that owns resources. */
   owner(session: number): Omit<Owner, 'session'> {
     const owned = this.#owned.get(session);
-    assert(owned !== undefined, 'an entry goes with the session that owns it');
+    assert(owned !== undefined, 'the session that owns an entry exists');
     return { client: owned.client, sessionMs: owned.sessionMs };
   }
 
-  /** All watches of a place fire, once, in the order in which they were set. */
+  /** Fires and removes all watches with this key, in the order in which they were set. */
   fire(place: string, index: Index): void {
     const watches = this.#watches.get(place);
     if (watches === undefined) return;
@@ -134,7 +140,10 @@ export class Belongings {
     }
   }
 
-  /** What the next answer to a client has to tell it, which has heard of events up to number `heard`; null where that is nothing. */
+  /**
+   * Returns the update for a client that has seen the events up to `lastEventSeen`, or null if there is
+   * nothing to send.
+   */
   news(session: number, heard: number): SessionNews | null {
     const owned = this.#owned.get(session);
     if (owned === undefined) return null;
@@ -144,13 +153,16 @@ export class Belongings {
     return { sessionMs: isOwner ? owned.sessionMs : 0, events };
   }
 
-  /** As `news`, in the answer to an ordered command, which reaches the client without further ado. */
+  /**
+   * Returns the update for the answer to a logged command. That answer reaches the client, so no separate
+   * notification is needed.
+   */
   tell(session: number): SessionNews | null {
     this.#untold.delete(session);
     return this.news(session, 0);
   }
 
-  /** Clients to be told that there is news. */
+  /** Returns and clears the list of clients that must be notified of new watch events. */
   takeUntold(): readonly NodeId[] {
     if (this.#untold.size === 0) return nobody;
     const clients = new Set([...this.#untold].map((session) => this.owner(session).client));
@@ -158,7 +170,7 @@ export class Belongings {
     return [...clients];
   }
 
-  /** Sessions that expire when they are silent for too long. */
+  /** Returns the sessions that expire when idle: those with ephemeral entries or watches. */
   expiring(): readonly (ExpiryClaim & Owner)[] {
     if (this.#owned.size === 0) return [];
     return [...this.#owned]
@@ -166,17 +178,23 @@ export class Belongings {
       .map(([session, { client, lastUse, sessionMs }]) => ({ session, client, lastUse, sessionMs }));
   }
 
-  /** A server claims that a session's time is over. Answers whether it is: it has said nothing since, and enough have claimed the same. */
+  /**
+   * Records a server's claim that a session has timed out. Returns true if the session has not been used
+   * since and enough servers have made the same claim.
+   */
   claim({ session, lastUse }: ExpiryClaim, server: NodeId, enough: number): boolean {
     const owned = this.#owned.get(session);
     if (owned === undefined || owned.lastUse !== lastUse) return false;
     if (owned.ephemerals.size + owned.watches.size === 0) return false;
     if (!owned.claims.includes(server)) owned.claims = [...owned.claims, server];
-    assert(enough <= claimsMax + 1, 'no run bears so many liars');
+    assert(enough <= claimsMax + 1, 'no run needs this many expiry claims');
     return owned.claims.length >= enough;
   }
 
-  /** Takes all from a session that has ended. Answers with the paths of its ephemeral entries, in one order at all replicas. */
+  /**
+   * Removes an ended session's resources. Returns the paths of its ephemeral entries, sorted so that all
+   * replicas delete them in the same order.
+   */
   release(session: number): readonly string[] {
     const owned = this.#owned.get(session);
     if (owned === undefined) return [];
@@ -205,7 +223,7 @@ export class Belongings {
     );
   }
 
-  /** `ephemerals`: whose entry each path is. */
+  /** Rebuilds the resources from a snapshot. `ephemerals` gives the owning session of each ephemeral path. */
   static from(
     states: readonly BelongingsState[],
     ephemerals: readonly (readonly [path: string, session: number])[],
@@ -217,7 +235,7 @@ export class Belongings {
       belongings.#owned.set(session, { client, sessionMs, lastUse, claims, fired, events, ...rest });
       for (const [watch, place] of watches) all.push([watch, place, session]);
     }
-    // Watches of one place fire in the order in which they were set.
+    // Watches with the same key must fire in the order in which they were set.
     for (const [watch, place, session] of all.sort(([a], [b]) => a - b))
       belongings.#place(place, watch, session);
     for (const [path, session] of ephemerals) belongings.#owned.get(session)?.ephemerals.add(path);

@@ -30,7 +30,7 @@ function treeIn(snapshot: Uint8Array): Tree {
   return tree;
 }
 
-/** Answers to `count` commands, of so many bytes each, that a session's client has not had. */
+/** Opens a session and caches `count` unacknowledged answers of the given size. */
 function answer(sessions: Sessions, id: number, count: number, bytes: number): void {
   const each = new Uint8Array(bytes);
   sessions.open(id, `client ${id}`, 'x'.repeat(64));
@@ -40,16 +40,19 @@ function answer(sessions: Sessions, id: number, count: number, bytes: number): v
 const look = (sessions: Sessions, session: number, sequence: number) =>
   sessions.lookUp({ client: `client ${session}`, session, sequence, firstUnanswered: 1 });
 
-/** What a snapshot has besides entries and answers. */
+/** The size allowed for everything in a snapshot except entries and answers. */
 const rest = storeSnapshotBytesMax - storeLimits.bytesMax - allAnswerBytesMax;
 
-/** The fullest store makes a snapshot that disks and peers take, since its bounds are on what it counts. */
-describe('what a store counts', () => {
+/**
+ * The limits apply to the store's size accounting, so a full store's snapshot fits only if that accounting is
+ * an upper bound.
+ */
+describe('size accounting', () => {
   it.each<[string, string, Json]>([
     ['long Korean paths', `/${'가'.repeat(64)}`.repeat(15), 1],
     ['numbers that take nine bytes each', '', Array.from({ length: 1_800 }, (_, i) => i + 0.5)],
     ['tiny entries', '', 0],
-  ])('is never less than its snapshot takes: %s', (_what, below, value) => {
+  ])('never underestimates the snapshot size: %s', (_what, below, value) => {
     const tree = new Tree();
     for (let at = 0; at < 50; at++) tree.put(`/${at}${below}`, value);
     const snapshot = snapshotOf(tree);
@@ -59,7 +62,7 @@ describe('what a store counts', () => {
     expect([other.size, other.bytes]).toEqual([tree.size, tree.bytes]);
   });
 
-  it('is never less than its snapshot takes: as many sessions as there may be, with tiny answers', () => {
+  it('never underestimates the snapshot size of the maximum number of sessions with tiny answers', () => {
     const sessions = new Sessions();
     for (let at = 0; at < sessionsMax; at++) answer(sessions, Number.MAX_SAFE_INTEGER - at, 4, 9);
     expect(sessions.bytes).toBe(sessionsMax * 4 * (9 + answerHeadBytes));
@@ -67,8 +70,8 @@ describe('what a store counts', () => {
   });
 });
 
-describe('what sessions own', () => {
-  it('leaves room in the snapshot for the rest, however much they watch, of whatever name', () => {
+describe('session resources', () => {
+  it('fit within the snapshot overhead even at their limits and with the longest names', () => {
     const sessions = new Sessions();
     const belongings = new Belongings();
     const client = '가'.repeat(nodeIdLengthMax);
@@ -89,10 +92,10 @@ describe('what sessions own', () => {
   });
 });
 
-describe('sessions from a snapshot', () => {
+describe('a session table, before and after a snapshot', () => {
   const both = (sessions: Sessions): readonly Sessions[] => [sessions, Sessions.from(sessions.state())];
 
-  it('forget the one that keeps the most when there is too much, as those that it was made of', () => {
+  it('evicts the largest session when the total answer size is exceeded', () => {
     const sessions = new Sessions();
     const each = Math.floor(allAnswerBytesMax / 8) - answerHeadBytes;
     for (const id of [1, 2, 3, 4]) answer(sessions, id, 2, id === 2 ? each + 9 : each - 3);
@@ -103,7 +106,7 @@ describe('sessions from a snapshot', () => {
     }
   });
 
-  it('forget the one that was silent for longest when there are too many', () => {
+  it('evicts the least recently used session when there are too many', () => {
     const sessions = new Sessions();
     for (let id = 1; id <= sessionsMax; id++) answer(sessions, id, 0, 0);
     for (const one of both(sessions)) {
@@ -114,7 +117,7 @@ describe('sessions from a snapshot', () => {
     }
   });
 
-  it('forget the one that was silent for longer where two keep as much', () => {
+  it('evicts the less recently used of two equally large sessions', () => {
     const sessions = new Sessions();
     for (const id of [1, 2, 3, 4]) answer(sessions, id, 2, allAnswerBytesMax / 8 - answerHeadBytes);
     for (const one of both(sessions)) {
@@ -124,7 +127,7 @@ describe('sessions from a snapshot', () => {
     }
   });
 
-  it('have room again for one whose client has had its answers', () => {
+  it("frees a session's capacity when its client acknowledges answers", () => {
     const sessions = new Sessions();
     answer(sessions, 1, 3, answerBytesMax / 2 - answerHeadBytes);
     for (const one of both(sessions)) {
@@ -134,7 +137,7 @@ describe('sessions from a snapshot', () => {
     }
   });
 
-  it('forget one that leaves too much unanswered, as those that they were made of', () => {
+  it('evicts a session with too many unacknowledged answers', () => {
     const sessions = new Sessions();
     answer(sessions, 1, 2, answerBytesMax / 2 - answerHeadBytes);
     answer(sessions, 2, answersMax - 1, 0);

@@ -1,35 +1,49 @@
 import { nodeIdLengthMax } from '../core/index.js';
 import { storeLimits } from './command.js';
 
-/* How much sessions may hold, and so how large a snapshot can be: disks and links ask for this, and need nothing else of a store. */
+/*
+ * Limits on sessions, and the resulting maximum snapshot size. Separate from the store because disks and
+ * links need only these.
+ */
 
-/** Sessions remembered; beyond, the one that has been silent for the most entries of the log is forgotten. */
+/** Maximum number of sessions. Beyond it, the session least recently used in the log is evicted. */
 export const sessionsMax = 1_024;
-/** Of one client, which needs one a life: for more it gives up its own, or it could drive out everybody's by opening enough of them. */
+/**
+ * Maximum number of sessions per client, which needs one per incarnation. Opening more evicts the client's
+ * own, so that it cannot evict those of others.
+ */
 export const sessionsPerClientMax = 4;
-/** Answers kept for one client: more than it may have in flight. */
+/** Maximum number of answers cached per session for deduplication. More than a client may have in flight. */
 export const answersMax = 2_048;
-/** What one answer takes in a snapshot besides its own bytes: a list, its sequence number, its length. */
+/** Snapshot overhead per cached answer: a list header, the sequence number and the length. */
 export const answerHeadBytes = 15;
-/** What the answers kept for one client take in a snapshot: 256 in flight, each refused with the largest value, fit twice. */
+/**
+ * Maximum snapshot size of one session's cached answers. Twice what 256 in-flight commands need if each fails
+ * with the largest value.
+ */
 export const answerBytesMax = 8 * 1024 * 1024;
-/** The same for all, so that a snapshot stays bounded; beyond, the session that keeps the most is forgotten. */
+/** Maximum snapshot size of all cached answers. Beyond it, the session with the most bytes is evicted. */
 export const allAnswerBytesMax = 24 * 1024 * 1024;
 
-/** What a session's watches, and the events that its client has not heard of, take in a snapshot: a page of paths. */
+/** Maximum snapshot size of a session's watches and unacknowledged events. */
 export const watchBytesMax = 16 * 1024;
-/** What a watch takes there besides its path. */
+/** Snapshot overhead per watch, in addition to its path. */
 export const watchHeadBytes = 40;
-/** Ephemeral entries of one session: all of them go in one step. */
+/** Maximum number of ephemeral entries per session. Bounded because they are all deleted in one step. */
 export const ephemeralsMax = 1_024;
-/** Servers that have claimed a session's end without there being enough of them: as many as may lie in any run. */
+/**
+ * Maximum number of expiry claims stored for a session that has not expired: the most Byzantine nodes that
+ * any run tolerates.
+ */
 export const claimsMax = 8;
 
-/** What a session takes besides its answers: numbers, and two names of characters that take three bytes each. */
+/**
+ * Snapshot size of a session without its answers: some numbers and two names at three bytes per character.
+ */
 const sessionHeadBytes = 32 + 2 * 3 * nodeIdLengthMax;
-/** What a session owns takes no more. */
+/** Maximum snapshot size of one session's resources. */
 const belongingsBytesMax = watchBytesMax + 64 + (1 + claimsMax) * 3 * nodeIdLengthMax;
-/** What a snapshot has besides entries and answers: its head, those of groups, and sessions with what they own. */
+/** Maximum snapshot size apart from entries and answers: headers, sessions and their resources. */
 const headBytesMax = 1_024 + (sessionHeadBytes + belongingsBytesMax) * sessionsMax;
-/** The fullest store makes no larger one: disks and peers must take it. */
+/** Upper bound on the size of a store snapshot. Disks and peers must accept snapshots of this size. */
 export const storeSnapshotBytesMax = storeLimits.bytesMax + allAnswerBytesMax + headBytesMax;

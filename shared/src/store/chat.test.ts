@@ -8,7 +8,10 @@ import { createStore } from './store.js';
 import { encodeOperation } from './submitted.js';
 import { renewal } from './upkeep.js';
 
-/** A store with a session opened by entry 1, and what applying an operation as entry `index` says to all. */
+/**
+ * Creates a store with one session. Returns a function that applies an operation and returns its broadcast
+ * message, if any.
+ */
 function talk() {
   const store = createStore();
   store.apply(1, encodeOpenSession('n1', 'nonce'));
@@ -24,8 +27,8 @@ function talk() {
   };
 }
 
-describe('what is said in the log', () => {
-  it('is told once, though its command comes again', () => {
+describe('broadcast messages in the log', () => {
+  it('are reported once even if the command is retried', () => {
     const apply = talk();
     const hello = encodeSaid('n1', 'hello');
     const said = apply(2, 1, hello);
@@ -35,7 +38,7 @@ describe('what is said in the log', () => {
     expect(apply(4, 2, hello)).not.toBeNull();
   });
 
-  it('is told of nothing else, whatever it holds', () => {
+  it('are not reported for any other command', () => {
     const apply = talk();
     const others = [
       { op: 'put', path: '/class/a', value: 'see /chat' },
@@ -53,7 +56,7 @@ describe('what is said in the log', () => {
     expect(saidBy(9, encodeOpenSession('n1', '/chat/n1'), new Uint8Array())).toBeNull();
   });
 
-  it('is nothing where the store can’t read an entry, or gives it the answer of another', () => {
+  it("are not reported for an unparsable entry or a duplicate's cached answer", () => {
     const store = createStore();
     const tell = (entry: Uint8Array) => {
       const index = store.appliedIndex + 1;
@@ -69,7 +72,7 @@ describe('what is said in the log', () => {
     expect(tell(encodeOpenSession('n1', '/chat/n1'))).toBeNull();
   });
 
-  it('is nothing where the answer is a refusal', () => {
+  it('are not reported if the store rejected the command', () => {
     const operation = encodeSaid('n1', 'hello');
     const command = encodeEnvelope({ client: 'n1', session: 1, sequence: 1, firstUnanswered: 1, operation });
     const answer = encodeAnswer({ kind: 'result', result: encodeRefusal('there is too much') });
@@ -78,7 +81,7 @@ describe('what is said in the log', () => {
     expect(saidBy(2, command, noResult)).toBeNull();
   });
 
-  it('is nothing in a renewal, though its number reads /chat/: no tab ends a node by counting', () => {
+  it('are not reported for a renewal whose sequence number happens to spell /chat/', () => {
     expect(talk()(2, 0x2f636861742f, renewal)).toBeNull();
   });
 });

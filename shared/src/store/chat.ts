@@ -12,30 +12,40 @@ import {
 } from './command.js';
 import { decodeLogCommand, readAnswer } from './envelope.js';
 
-/** Where people talk: what is put right below is a broadcast, in the order of the log. Each has a place there, and nobody's word takes another's. */
+/**
+ * The path under which clients broadcast. A `put` directly below it is delivered to all nodes in log order.
+ * Each client writes only its own child path.
+ */
 export const chatPath = '/chat';
 const before = `${chatPath}/`;
 const needle = Uint8Array.from(before, (letter) => letter.charCodeAt(0));
 
-/** Words, and how many have said each. */
-export type Tally = readonly (readonly [word: string, count: number])[];
+/** Broadcast values, each with the number of clients that sent it. */
+export type Tally = readonly (readonly [value: string, count: number])[];
 
-/** What somebody said in the order of the log. `from` is the authenticated client: the store lets no other write to its path. */
+/**
+ * A message broadcast through the log. `from` is authenticated, because the store lets only that client write
+ * to its path.
+ */
 export type Said = { readonly from: NodeId; readonly payload: Uint8Array };
 
-/** The command by which `from` says something to all. Throws `CommandError` when it is too long. */
+/**
+ * Encodes the command with which `from` broadcasts a value. Throws a `CommandError` if the value is too
+ * large.
+ */
 export function encodeSaid(from: NodeId, value: Json): Uint8Array {
   return encodeValue(checkCommand({ op: 'put', path: before + from, value }));
 }
 
 /**
- * What an applied entry says to all; null for any other, and for one that was said by an earlier entry already, since a
- * client repeats what is not answered. `answer` is the store's.
+ * Returns the broadcast message in an applied entry, given the store's answer to it. Returns null for other
+ * entries, and for a retry of a command that an earlier entry executed.
  */
 export function saidBy(index: Index, command: Uint8Array, answer: Uint8Array): Said | null {
-  // Nearly all entries are something else, and reading them whole would cost more than applying them.
+  // Most entries are not broadcasts, and decoding them would cost more than applying them.
   if (!holds(command, needle)) return null;
-  // The answer first. Anybody's bytes may stand in the log; those that the store has carried out as this very entry can be read.
+  // Check the answer first. The log may hold arbitrary bytes, but a command that the store executed at this
+  // index is safe to decode.
   const result = resultIn(answer);
   if (!result?.ok || result.op !== 'put' || result.index !== index) return null;
   const entry = decodeLogCommand(command);
@@ -43,15 +53,15 @@ export function saidBy(index: Index, command: Uint8Array, answer: Uint8Array): S
   return found === null ? null : { from: found.from, payload: encodeValue(found.said) };
 }
 
-/** What a command says to all, and as whom; null for any other. */
+/** Returns the sender and value of a broadcast command, or null for any other command. */
 export function saidIn(command: Command): { readonly from: NodeId; readonly said: Json } | null {
   if (command.op !== 'put' || !command.path.startsWith(before)) return null;
   const from = command.path.slice(before.length);
-  // With a longer name nobody would take what a node tells of it.
+  // Other nodes would reject a trace event with a longer name.
   return v.is(NodeNameSchema, from) && !from.includes('/') ? { from, said: command.value } : null;
 }
 
-/** Each word that somebody has said last, and how many have: the most first, and of equally many the one that was found first. */
+/** Counts equal values. The most frequent comes first, and ties are in order of first appearance. */
 export function tallyOf(said: readonly Json[]): Tally {
   const counts = new Map<string, number>();
   for (const value of said) {
@@ -61,14 +71,15 @@ export function tallyOf(said: readonly Json[]): Tally {
   return [...counts].sort(([, one], [, other]) => other - one);
 }
 
-/** Null where the store has refused the command, or could not read it. */
+/** Decodes the result in an answer. Returns null if the store rejected the command or could not parse it. */
 function resultIn(answer: Uint8Array): CommandResult | null {
   const given = readAnswer(answer);
   if (given?.kind !== 'result') return null;
   try {
     return decodeResult(given.result);
   } catch (error) {
-    // An entry that says nothing to anybody may hold these letters as well, in a number say, and its result be none of a command.
+    // Other entries can contain the same bytes, for example inside a number, and their result need not be a
+    // command result.
     if (error instanceof CommandError || error instanceof WireError) return null;
     throw error;
   }

@@ -16,41 +16,41 @@ import {
 const deep = (depth: number): unknown => (depth === 0 ? 0 : [deep(depth - 1)]);
 const nested = (depth: number): unknown => (depth === 0 ? 0 : { a: nested(depth - 1) });
 const pathOf = (depth: number): string => '/a'.repeat(depth);
-/** So many bytes that begin with a byte-order mark, as text from some editors does. */
+/** Returns text of the given byte length that starts with a byte-order mark, as some editors produce. */
 const marked = (bytes: number): string => `\ufeff${'x'.repeat(bytes - 3)}`;
 
-describe('a command', () => {
+describe('command validation', () => {
   it.each<[string, unknown]>([
     ['a get', { op: 'get', path: '/a' }],
     [
-      'a put with all there is',
+      'a put with every option',
       { op: 'put', path: '/Klasse/Größe_1.b-c/한국', value: { a: [1, null, 'x', true, 1.5] }, ifVersion: 0 },
     ],
-    ['a delete as deep as can be', { op: 'delete', path: pathOf(16), ifVersion: 3 }],
+    ['a delete at the maximum depth', { op: 'delete', path: pathOf(16), ifVersion: 3 }],
     ['a cas', { op: 'cas', path: '/a', from: null, to: [] }],
     [
       'an object without a prototype',
       { op: 'put', path: '/a', value: Object.assign(Object.create(null), { a: 1 }) },
     ],
-    ['a list of the top', { op: 'list', path: '/' }],
-    ['a value as deep as can be', { op: 'put', path: '/a', value: deep(32) }],
-    ['text behind a byte-order mark', { op: 'put', path: '/a', value: { [marked(200)]: marked(200) } }],
+    ['a list of the root', { op: 'list', path: '/' }],
+    ['a value at the maximum depth', { op: 'put', path: '/a', value: deep(32) }],
+    ['short text with a byte-order mark', { op: 'put', path: '/a', value: { [marked(200)]: marked(200) } }],
     [
-      'a value as large as can be',
+      'a value of the maximum size',
       { op: 'put', path: '/a', value: 'x'.repeat(storeLimits.valueBytesMax - 3) },
     ],
-  ])('comes back as it was: %s', (_, command) => {
+  ])('round-trips %s', (_, command) => {
     expect(decodeOperation(encodeOperation(command))).toEqual(command);
   });
 
-  it('has a path without the characters that end lines or turn the direction of writing', () => {
+  it('rejects control characters, line separators and direction overrides in a path', () => {
     const taken = [0x20, 0x7e, 0xa0, 0x2027, 0x202f, 0x2065, 0x206a];
     const refused = [0x00, 0x1f, 0x7f, 0x9f, 0x2028, 0x202e, 0x2066, 0x2069];
     const isTaken = (code: number): boolean => isPath(`/a${String.fromCharCode(code)}`);
     expect([taken.filter(isTaken), refused.filter(isTaken)]).toEqual([taken, []]);
   });
 
-  it('has at each replica a path of one to sixteen parts, whatever signs a browser takes for letters', () => {
+  it('accepts paths of 1 to 16 segments on replicas, regardless of Unicode categories', () => {
     const taken = ['/a', '/☺ b/e\u0301', pathOf(16), `/${'x'.repeat(4_111)}`];
     const refused = ['', 'a', 'a/b', '/a/', '//a', '/a//b', pathOf(17), '/x\ud800', `/${'x'.repeat(4_112)}`];
     expect([taken.filter(isPath), refused.filter(isPath)]).toEqual([taken, []]);
@@ -58,7 +58,7 @@ describe('a command', () => {
     for (const path of refused) expect(() => checkCommand({ op: 'list', path })).toThrow(CommandError);
   });
 
-  it('with an undefined condition has none', () => {
+  it('treats an undefined condition as absent', () => {
     expect(decodeOperation(encodeOperation({ op: 'delete', path: '/a', ifVersion: undefined }))).toEqual({
       op: 'delete',
       path: '/a',
@@ -68,7 +68,7 @@ describe('a command', () => {
   it.each<[string, unknown, string]>([
     ['no object', 'get /a', 'op is one of'],
     ['nothing', null, 'op is one of'],
-    ['a path that is none', { op: 'get', path: 7 }, 'looks like /class/a'],
+    ['a path that is not a string', { op: 'get', path: 7 }, 'looks like /class/a'],
     ['an unknown op', { op: 'inc', path: '/a' }, 'op is one of get, put, delete, cas, list'],
     ['no path', { op: 'get' }, 'path is missing'],
     ['a path without its slash', { op: 'get', path: 'a' }, 'looks like /class/a'],
@@ -77,17 +77,17 @@ describe('a command', () => {
     ['a path with a space further up', { op: 'get', path: '/a b/c' }, 'looks like /class/a'],
     ['a path too deep', { op: 'get', path: pathOf(17) }, 'up to 16 parts'],
     ['a part too long', { op: 'get', path: `/${'x'.repeat(65)}` }, '1 to 64 letters'],
-    ['a path with a sign that is no letter', { op: 'get', path: '/☺' }, '1 to 64 letters'],
+    ['a path with a symbol', { op: 'get', path: '/☺' }, '1 to 64 letters'],
     ['the root, which holds no value', { op: 'get', path: '/' }, 'looks like /class/a'],
     ['no value', { op: 'put', path: '/a' }, 'value is missing'],
-    ['a value that is no JSON', { op: 'put', path: '/a', value: () => 1 }, 'value is JSON'],
-    ['a number that is none', { op: 'put', path: '/a', value: [1, Number.NaN] }, 'value is JSON'],
-    ['a field that is none', { op: 'put', path: '/a', value: { a: 1, b: Number.NaN } }, 'value is JSON'],
+    ['a value that is not JSON', { op: 'put', path: '/a', value: () => 1 }, 'value is JSON'],
+    ['NaN in a list', { op: 'put', path: '/a', value: [1, Number.NaN] }, 'value is JSON'],
+    ['NaN in an object', { op: 'put', path: '/a', value: { a: 1, b: Number.NaN } }, 'value is JSON'],
     ['binary data', { op: 'put', path: '/a', value: new Uint8Array(1) }, 'value is JSON'],
     ['a date', { op: 'put', path: '/a', value: new Date(0) }, 'value is JSON'],
-    ['half a character', { op: 'put', path: '/a', value: 'x\ud83d' }, 'value is JSON'],
-    ['long text behind a byte-order mark', { op: 'put', path: '/a', value: [marked(201)] }, 'value is JSON'],
-    ['a long key behind one', { op: 'put', path: '/a', value: { [marked(201)]: 1 } }, 'value is JSON'],
+    ['a lone surrogate', { op: 'put', path: '/a', value: 'x\ud83d' }, 'value is JSON'],
+    ['long text with a byte-order mark', { op: 'put', path: '/a', value: [marked(201)] }, 'value is JSON'],
+    ['a long key with a byte-order mark', { op: 'put', path: '/a', value: { [marked(201)]: 1 } }, 'value is JSON'],
     [
       'a key that would change the prototype',
       { op: 'put', path: '/a', value: JSON.parse('{"__proto__":1}') },
@@ -102,29 +102,29 @@ describe('a command', () => {
       'at most 16384 bytes',
     ],
     ['a cas without from', { op: 'cas', path: '/a', to: 1 }, 'from is missing'],
-    ['a version that is none', { op: 'put', path: '/a', value: 1, ifVersion: -1 }, 'ifVersion'],
-    ['half a version', { op: 'put', path: '/a', value: 1, ifVersion: 0.5 }, 'ifVersion is a whole number'],
-    ['a version of text', { op: 'put', path: '/a', value: 1, ifVersion: '1' }, 'ifVersion is a number'],
-    ['a field too many', { op: 'get', path: '/a', value: 1 }, 'does not belong to this command'],
-  ])('is refused with what to do: %s', (_, command, why) => {
+    ['a negative version', { op: 'put', path: '/a', value: 1, ifVersion: -1 }, 'ifVersion'],
+    ['a fractional version', { op: 'put', path: '/a', value: 1, ifVersion: 0.5 }, 'ifVersion is a whole number'],
+    ['a version that is a string', { op: 'put', path: '/a', value: 1, ifVersion: '1' }, 'ifVersion is a number'],
+    ['an extra field', { op: 'get', path: '/a', value: 1 }, 'does not belong to this command'],
+  ])('rejects an invalid command with a helpful message: %s', (_, command, why) => {
     expect(() => encodeOperation(command)).toThrow(CommandError);
     expect(() => encodeOperation(command)).toThrow(why);
   });
 
-  it('has its path in Unicode’s composed form, and may use the signs that letters of some languages need', () => {
+  it('normalises a path to NFC and allows combining marks', () => {
     expect(parseCommand({ op: 'get', path: '/e\u0301' })).toEqual({ op: 'get', path: '/\u00e9' });
     expect(parseCommand({ op: 'get', path: '/ห้อง/कक्षा' }).path).toBe('/ห้อง/कक्षा');
     expect(['/\u00e9', '/e\u0301'].map(isTypedPath)).toEqual([true, false]);
   });
 
-  it('that refers to itself is refused', () => {
+  it('rejects a circular value', () => {
     const value: unknown[] = [];
     value.push(value);
     expect(() => encodeOperation({ op: 'put', path: '/a', value })).toThrow(CommandError);
   });
 });
 
-describe('a result', () => {
+describe('result decoding', () => {
   const results: CommandResult[] = [
     { ok: true, op: 'get', path: '/a', value: { x: 1 }, version: 2 },
     { ok: true, op: 'put', path: '/a', version: 1, index: 9 },
@@ -133,11 +133,11 @@ describe('a result', () => {
     { ok: false, op: 'cas', path: '/a', reason: 'value-mismatch', value: null, version: 0 },
   ];
 
-  it.each(results)('comes back as it was: $op', (result) => {
+  it.each(results)('round-trips the result of $op', (result) => {
     expect(decodeResult(encodeValue(result))).toEqual(result);
   });
 
-  it('that says why there is none is thrown', () => {
+  it('throws a rejection as a CommandError', () => {
     expect(() => decodeResult(encodeRefusal('not this'))).toThrow(new CommandError('not this'));
   });
 
@@ -147,10 +147,10 @@ describe('a result', () => {
     ['a get that failed', { ok: false, op: 'get', path: '/a', reason: 'full', value: null, version: 1 }],
     ['a list of numbers', { ok: true, op: 'list', path: '/', paths: [1] }],
     [
-      'a reason nobody knows',
+      'an unknown reason',
       { ok: false, op: 'put', path: '/a', reason: 'why not', value: null, version: 0 },
     ],
-  ])('that no store makes is refused: %s', (_, given) => {
+  ])('rejects an invalid result: %s', (_, given) => {
     expect(() => decodeResult(encodeValue(given))).toThrow(WireError);
   });
 });

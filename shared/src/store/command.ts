@@ -2,13 +2,16 @@ import * as v from 'valibot';
 import { isWellFormed, type NodeId, utf8Length } from '../core/index.js';
 import { decodeValue, encodedLength, encodeValue, WireError } from '../wire/index.js';
 
-/** What a path may hold. */
+/** A JSON value, as stored at a path. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
-/** What a watch looks at: a path's value, or which paths there are right below it. */
+/** What a watch observes: a path's value, or the list of its children. */
 export type Watched = 'value' | 'children';
 
-/** What one can do with a path's value, and ask of it. After a `sync` a look shows all that was done when that was asked for, whatever path it names. */
+/**
+ * The store commands that involve no session resources. After a `sync`, a read of any path reflects every
+ * write that completed before the `sync` was submitted.
+ */
 export type PlainCommand =
   | { readonly op: 'get'; readonly path: string }
   | { readonly op: 'put'; readonly path: string; readonly value: Json; readonly ifVersion?: number }
@@ -17,7 +20,7 @@ export type PlainCommand =
   | { readonly op: 'list'; readonly path: string }
   | { readonly op: 'sync'; readonly path: string };
 
-/** Commands that change nothing: they need no entry in the log. */
+/** The read-only commands, which need no log entry. */
 export type Look = Extract<PlainCommand, { op: 'get' | 'list' | 'sync' }>;
 
 export function isLook(command: Command): command is Look {
@@ -25,10 +28,12 @@ export function isLook(command: Command): command is Look {
 }
 
 /**
- * A command to the replicated store. Paths look like `/class/a`. All are linearizable, but for a `get` or `list` in a run where any server
- * answers those: it may show an older state. A `sequential` path gets the entry's index, of ten
- * digits, at its end. An `ephemeral` entry goes with the session that made it, and a watch fires once. Who has either may be silent for
- * `sessionMs` of the lab's time.
+ * A command to the replicated store. Paths look like `/class/a`. All commands are linearizable, except that
+ * `get` and `list` may be stale in runs where any server answers reads.
+ *
+ * A `sequential` path has the entry's ten-digit index appended. An `ephemeral` entry is deleted when its
+ * session ends. A watch fires once. A session with an ephemeral entry or a watch expires after being idle for
+ * `sessionMs` of cluster time.
  */
 export type Command =
   | PlainCommand
@@ -47,12 +52,13 @@ export type Command =
       readonly sessionMs?: number;
     };
 
-/** Whose an ephemeral entry is, and how long they may be silent before it goes, in ms of the lab's time. */
+/** The session and client that own an ephemeral entry, and the session's timeout in cluster ms. */
 export type Owner = { readonly session: number; readonly client: NodeId; readonly sessionMs: number };
 
 /**
- * What a command came to. `ok: false` means that it was carried out and its condition did not hold: nothing changed.
- * `version` counts the changes of a path, from 1; 0 where there is nothing. `index` is the log entry that did it.
+ * The result of a store command. `ok: false` means that the command's condition failed and nothing changed.
+ * `version` counts a path's changes from 1, and is 0 if the path has no value. `index` is the log entry that
+ * executed the command.
  */
 export type CommandResult =
   | {
@@ -61,7 +67,7 @@ export type CommandResult =
       readonly path: string;
       readonly value: Json;
       readonly version: number;
-      /** Of an ephemeral entry. */
+      /** Present for an ephemeral entry. */
       readonly owner?: Owner;
     }
   | {
@@ -80,7 +86,10 @@ export type CommandResult =
     }
   | { readonly ok: true; readonly op: 'list'; readonly path: string; readonly paths: readonly string[] }
   | { readonly ok: true; readonly op: 'sync'; readonly path: string }
-  /** A watch goes by the index of the entry that set it. It tells what it found. */
+  /**
+   * A watch is identified by the `index` of the entry that set it. The result includes the current value or
+   * children.
+   */
   | {
       readonly ok: true;
       readonly op: 'watch';
@@ -107,36 +116,44 @@ export type CommandResult =
       readonly version: number;
     };
 
-/** A command that can't be carried out by anybody. The message says which part is wrong and what to give. */
+/** Thrown for an invalid store command. The message names the invalid part and what is expected. */
 export class CommandError extends Error {
   override readonly name = 'CommandError';
 }
 
 export const storeLimits = {
-  /** A value as encoded: a page of text, not a picture. */
+  /** Maximum encoded size of a value. Enough for a page of text. */
   valueBytesMax: 16 * 1024,
-  /** A path: 16 parts of 64 letters, of four bytes each at most. */
+  /** Maximum size of a path: 16 segments of 64 characters, at up to four bytes each. */
   pathBytesMax: 16 * (1 + 64 * 4),
-  /** Paths with a value: more than a class types, and as many as a phone's tab holds without trouble. */
+  /** Maximum number of paths with a value. More than a class needs, and manageable on a phone. */
   entriesMax: 100_000,
-  /** What all entries take in a snapshot: with the answers that sessions keep it stays under what disks and peers take. */
+  /**
+   * Maximum snapshot size of all entries. Together with the cached answers it stays within what disks and
+   * peers accept.
+   */
   bytesMax: 24 * 1024 * 1024,
-  /** Paths in one list, and the bytes of all of them: a client may ask for hundreds of lists in one message. */
+  /**
+   * Maximum number and total size of the paths in one `list` result. A single message may request hundreds of
+   * lists.
+   */
   listPathsMax: 1_024,
   listBytesMax: 64 * 1024,
-  /** How long a session that owns something may be silent: a commit in slow motion, and the night of a laptop that nobody misses. */
+  /** The range of session timeouts: from about one commit in slow motion up to an hour. */
   sessionMs: { byDefault: 10_000, min: 250, max: 3_600_000 },
 } as const;
 
-/** What stands at the end of a sequential path: the digits of the entry's index, which rises everywhere and for good. */
+/**
+ * Number of digits appended to a sequential path. They hold the entry's log index, which only ever increases.
+ */
 export const sequenceDigits = 10;
 
 const parts = /^(\/[^/]+){1,16}$/;
 const pathRule = `looks like /class/a: up to 16 parts, ${storeLimits.pathBytesMax} bytes in all, no control characters`;
 
 /**
- * Whether a replica takes it for a path. By its bytes alone: which letters there are, and which are the same, a browser's tables
- * decide, and two browsers' stores would differ for good. The tab that submits asks for letters (`submitted.ts`).
+ * Returns whether a replica accepts the path. The check uses no Unicode tables, which differ between browsers
+ * and would make stores diverge. The submitting tab applies the stricter check in `submitted.ts`.
  */
 export function isPath(path: string): boolean {
   return (
@@ -144,7 +161,10 @@ export function isPath(path: string): boolean {
   );
 }
 
-/** Characters that end lines or turn the direction of writing, C0 and C1 among them: no list of paths could be read with them. */
+/**
+ * Returns whether the text has control characters (including C0 and C1), line separators or direction
+ * overrides, which would garble a list of paths.
+ */
 function hasControl(text: string): boolean {
   for (let at = 0; at < text.length; at += 1) {
     const unit = text.charCodeAt(at);
@@ -165,16 +185,19 @@ const VersionSchema = v.pipe(
   v.minValue(0, 'ifVersion is 0 for "must not exist", or the version that must hold'),
 );
 
-/** A text of more bytes loses a byte-order mark that it begins with when the codec reads it. Snapshots hold shorter ones with theirs. */
+/** The codec strips a leading byte-order mark from strings longer than this. Shorter strings keep it. */
 const markedBytesMax = 200;
 
-/** Whether a text is the same after it was encoded and decoded: half a surrogate pair becomes another character, too. */
+/**
+ * Returns whether text survives encoding and decoding unchanged. Lone surrogates, and a byte-order mark on a
+ * long string, do not.
+ */
 export function isText(text: string): boolean {
   const isMarked = text.charCodeAt(0) === 0xfeff;
   return isWellFormed(text) && !(isMarked && utf8Length(text) > markedBytesMax);
 }
 
-/** Whether it is JSON that comes back from the wire as it was. */
+/** Returns whether the value is JSON that survives encoding and decoding unchanged. */
 export function isJson(value: unknown, depthLeft = 32): value is Json {
   if (value === null || typeof value === 'boolean') return true;
   if (typeof value === 'string') return isText(value);
@@ -201,7 +224,7 @@ const value = (name: string) =>
   );
 
 const { min: sessionMsMin, max: sessionMsMax } = storeLimits.sessionMs;
-const sessionMsRule = `sessionMs is ${sessionMsMin} to ${sessionMsMax}, in ms of the lab's time`;
+const sessionMsRule = `sessionMs is ${sessionMsMin} to ${sessionMsMax}, in ms of cluster time`;
 const SessionMsSchema = v.pipe(
   v.number(sessionMsRule),
   v.safeInteger(sessionMsRule),
@@ -243,7 +266,7 @@ const CommandSchema = v.variant(
   'op is one of get, put, delete, cas, list, sync, create, watch',
 );
 
-/** Checks a command as every replica does. Throws `CommandError`. */
+/** Validates a command in the same way on every replica. Throws a `CommandError` if it is invalid. */
 export function checkCommand(given: unknown): Command {
   const result = v.safeParse(CommandSchema, given, { abortEarly: true });
   if (result.success) return result.output;
@@ -257,12 +280,12 @@ export function checkCommand(given: unknown): Command {
   );
 }
 
-/** Reads what `encodeOperation` made. Throws `CommandError` or `WireError`. */
+/** Decodes the output of `encodeOperation`. Throws a `CommandError` or `WireError` if it is invalid. */
 export function decodeOperation(bytes: Uint8Array): Command {
   return checkCommand(decodeValue(bytes));
 }
 
-/** Reads bytes that may be anybody's; null where they are no command. */
+/** Decodes untrusted bytes as a command, or returns null if they are invalid. */
 export function readOperation(bytes: Uint8Array): Command | null {
   try {
     return decodeOperation(bytes);
@@ -272,10 +295,13 @@ export function readOperation(bytes: Uint8Array): Command | null {
   }
 }
 
-/** How `encodeOperation` begins a watch, behind the byte that says how many fields there are. */
+/** The bytes with which `encodeOperation` starts a watch, after the map header. */
 const watchHead = encodeValue({ op: 'watch' }).subarray(1);
 
-/** Whether it sets a watch, as this tab encodes it. Reading the whole of each command would cost more than that is worth. */
+/**
+ * Returns whether an operation encoded by this tab sets a watch. Checks only a prefix, because decoding every
+ * command would be too costly.
+ */
 export function isWatch(operation: Uint8Array): boolean {
   return watchHead.every((byte, at) => operation[at + 1] === byte);
 }
@@ -284,7 +310,10 @@ export function encodeResult(result: CommandResult): Uint8Array {
   return encodeValue(result);
 }
 
-/** A result's bytes that say why there is none: `decodeResult` throws it as a `CommandError`. */
+/**
+ * Encodes the reason why a command was rejected in place of a result. `decodeResult` throws it as a
+ * `CommandError`.
+ */
 export function encodeRefusal(why: string): Uint8Array {
   return encodeValue({ refused: why });
 }
@@ -335,12 +364,15 @@ const ResultSchema = v.union([
 ]) satisfies v.GenericSchema<unknown, CommandResult>;
 const RefusalSchema = v.strictObject({ refused: v.string() });
 
-/** Reads a result. Throws `CommandError` when the store refused the command, `WireError` when the bytes are no result. */
+/**
+ * Decodes a command's result. Throws a `CommandError` if the store rejected the command, or a `WireError` if
+ * the bytes are not a result.
+ */
 export function decodeResult(bytes: Uint8Array): CommandResult {
   const given = decodeValue(bytes);
   const result = v.safeParse(ResultSchema, given, { abortEarly: true });
   if (result.success) return result.output;
   const refusal = v.safeParse(RefusalSchema, given);
   if (refusal.success) throw new CommandError(refusal.output.refused);
-  throw new WireError('malformed', 'bytes that are no result of the store');
+  throw new WireError('malformed', 'the bytes are not a store result');
 }

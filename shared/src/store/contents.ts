@@ -19,7 +19,7 @@ import { pathAt, refusal, Tree } from './tree.js';
 type Change = Exclude<Command, Look | { op: 'watch' }>;
 type Of<Op extends Command['op']> = Extract<Command, { op: Op }>;
 
-/** What commands find and change: the tree, and what sessions own in it. */
+/** The data that commands read and change: the key-value tree and the sessions' resources in it. */
 export class Contents {
   readonly tree: Tree;
   readonly belongings: Belongings;
@@ -29,7 +29,10 @@ export class Contents {
     this.belongings = belongings;
   }
 
-  /** Answers as `decodeResult` reads. Throws `CommandError` for what nobody could carry out. */
+  /**
+   * Executes a command and returns its encoded result. Throws a `CommandError` if the command is invalid or
+   * not permitted.
+   */
   carryOut(command: Command, by: By): Uint8Array {
     if (isLook(command)) return this.look(command);
     if (command.op === 'watch') return this.#watch(command, by);
@@ -38,7 +41,7 @@ export class Contents {
     return encodeResult(this.#change(command, by));
   }
 
-  /** The same for commands that change nothing. */
+  /** Executes a read-only command and returns its encoded result. */
   look({ op, path }: Look): Uint8Array {
     if (op === 'get') return encodeResult({ ok: true, op, path, ...this.#found(path) });
     if (op === 'sync') return encodeResult({ ok: true, op, path });
@@ -46,7 +49,7 @@ export class Contents {
     return paths === null ? tooMuchBelow(path) : encodeResult({ ok: true, op, path, paths });
   }
 
-  /** What a session leaves behind that has ended: its watches, and its ephemeral entries, which go. */
+  /** Removes an ended session's watches and deletes its ephemeral entries. */
   release(session: number, index: Index): void {
     for (const path of this.belongings.release(session))
       this.#changing(path, index, () => this.tree.delete(path));
@@ -75,7 +78,7 @@ export class Contents {
     const paths = of === 'children' ? this.tree.list(path) : [];
     if (paths === null) return tooMuchBelow(path);
     if (!this.belongings.watch(placeOf(of, path), by, sessionMs))
-      return encodeRefusal('this client watches too much: wait until some of its watches have fired');
+      return encodeRefusal('this client has too many watches: wait until some of them have fired');
     const { index } = by;
     if (of === 'children') return encodeResult({ ok: true, op, of, path, paths, index });
     const { value, version } = this.tree.get(path);
@@ -120,8 +123,8 @@ export class Contents {
   }
 
   /**
-   * Makes a change at `path`, and fires the watches on all that is another one now: the path's value, and each list of children that the path,
-   * or a parent that came or went with it, stands in.
+   * Makes a change at `path` and fires the affected watches: those on the path's value, and those on the
+   * children of each ancestor that gained or lost a child.
    */
   #changing<Changed>(path: string, index: Index, change: () => Changed): Changed {
     const { tree, belongings } = this;
@@ -137,17 +140,20 @@ export class Contents {
 }
 
 function tooMuchBelow(path: string): Uint8Array {
-  return encodeRefusal(`there is too much right below ${path}: list a deeper path`);
+  return encodeRefusal(`${path} has too many children to list: list a deeper path`);
 }
 
-/** The entry's index rises below every parent, and goes on to rise when all that was there has gone: so it can fence. */
+/**
+ * Appends the entry's log index to the path. The index keeps increasing even after all siblings are deleted,
+ * so it can serve as a fencing token.
+ */
 function sequentialPath(path: string, index: Index): string {
   const numbered = path + `${index}`.padStart(sequenceDigits, '0');
   if (!isPath(numbered)) throw new CommandError('path is too long for a number at its end');
   return numbered;
 }
 
-/** JSON values compare by what they say, not by the order of their keys. */
+/** Compares JSON values by content, ignoring key order. */
 function areEqual(a: Json, b: Json): boolean {
   return equalBytes(encodeCanonical(a), encodeCanonical(b));
 }

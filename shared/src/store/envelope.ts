@@ -5,20 +5,21 @@ import { isText } from './command.js';
 import { isClaim, readFields } from './upkeep.js';
 
 /**
- * A session's command: `firstUnanswered` is the lowest sequence number whose answer the client still waits for. Whoever takes it into
- * the log makes sure that it comes from `client` (`isOwnCommand`): only who has opened a session is heard in it.
+ * A command within a session. `firstUnanswered` is the lowest sequence number for which the client still
+ * awaits an answer. The server that appends the command must check with `isOwnCommand` that it came from
+ * `client`, because only a session's opener may use it.
  */
 export type Envelope = {
   readonly client: NodeId;
   readonly session: number;
   readonly sequence: number;
   readonly firstUnanswered: number;
-  /** The number of the last event that the client has heard of; 0 before the first. */
+  /** The number of the last watch event that the client has received, or 0. */
   readonly heard?: number;
   readonly operation: Uint8Array;
 };
 
-/** What is in the log: a command of a session, or the opening of one. */
+/** The content of a log entry: a command within a session, or the opening of a session. */
 export type LogCommand =
   | ({ readonly kind: 'command' } & Envelope)
   | {
@@ -27,16 +28,16 @@ export type LogCommand =
       readonly nonce: string;
     };
 
-/** What the store answers to an entry of the log. */
+/** The store's answer to a log entry. */
 export type Answer =
   | { readonly kind: 'opened'; readonly session: number }
-  /** `news` is for a client whose session owns something, or has done so and not heard what became of it. */
+  /** `update` is present if the session has ephemeral entries, watches or unacknowledged watch events. */
   | { readonly kind: 'result'; readonly result: Uint8Array; readonly news?: SessionNews }
   | { readonly kind: 'session-expired' }
   | { readonly kind: 'bad-command'; readonly why: string };
 
 /** The answer to a repeated command whose result has been discarded, because the session's `firstUnanswered` has passed it. */
-export const resultDiscarded = { kind: 'bad-command', why: 'the client has had this answer' } as const;
+export const resultDiscarded = { kind: 'bad-command', why: 'the client has already acknowledged this answer' } as const;
 
 export function isResultDiscarded(answer: Answer | null): boolean {
   return answer?.kind === resultDiscarded.kind && answer.why === resultDiscarded.why;
@@ -53,14 +54,14 @@ export function encodeEnvelope(envelope: Envelope): Uint8Array {
 }
 
 /**
- * Opens a session; its id is the index of the entry that did. `nonce` tells the openings of one client apart: the same one again
- * opens no second session. Both have 64 characters at most.
+ * Encodes the command that opens a session, whose id will be the index of that entry. Repeating a `nonce`
+ * returns the existing session. `client` and `nonce` have at most 64 characters.
  */
 export function encodeOpenSession(client: NodeId, nonce: string): Uint8Array {
   return encodeValue([openTag, client, nonce]);
 }
 
-/** Reads an entry's command; null when it is none, whatever the bytes are. */
+/** Decodes a log entry's command, or returns null for any invalid bytes. */
 export function decodeLogCommand(bytes: Uint8Array): LogCommand | null {
   const fields = readFields(bytes);
   if (!Array.isArray(fields)) return null;
@@ -72,14 +73,14 @@ export function decodeLogCommand(bytes: Uint8Array): LogCommand | null {
   return { kind: 'command', client, session: second, sequence, firstUnanswered, heard, operation };
 }
 
-/** Names are compared for as long as a session lives: a store made from a snapshot must have them as they came. */
+/** Names are compared throughout a session's lifetime, so they must survive a snapshot unchanged. */
 const isName = (value: unknown): value is string =>
   typeof value === 'string' && value.length <= nodeIdLengthMax && isText(value);
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 1;
 
 /**
- * Whether a client may have this carried out: what names another one is not its to say, nor are claims, unless it `mayClaim`. Bytes that are no
- * command name nobody.
+ * Returns whether `client` may submit this command: it must not name another client, and may be an expiry
+ * claim only if `mayClaim` is set. Bytes that are not a command are allowed, because they name no client.
  */
 export function isOwnCommand(client: NodeId, bytes: Uint8Array, mayClaim: boolean): boolean {
   const command = decodeLogCommand(bytes);
@@ -87,7 +88,10 @@ export function isOwnCommand(client: NodeId, bytes: Uint8Array, mayClaim: boolea
   return command === null || command.client === client;
 }
 
-/** Whether bytes hold a list, as envelopes and answers do. Users' operations and their results are objects. */
+/**
+ * Returns whether the bytes encode a list, as envelopes and answers do. User operations and their results are
+ * objects.
+ */
 export function isList(bytes: Uint8Array): boolean {
   return ((bytes[0] ?? 0) & 0xf0) === 0x90;
 }
@@ -107,7 +111,7 @@ export function encodeAnswer(answer: Answer): Uint8Array {
   }
 }
 
-/** Reads an answer. Throws `WireError` or `TypeError` when the bytes are none. */
+/** Decodes a store answer. Throws a `WireError` or `TypeError` if it is invalid. */
 export function decodeAnswer(bytes: Uint8Array): Answer {
   const fields = decodeValue(bytes);
   if (!Array.isArray(fields)) throw new TypeError('an answer of the store is a list');
@@ -134,10 +138,13 @@ function readEvents(events: unknown): SessionNews['events'] {
 
 function readCount(value: unknown): number {
   if (value === 0 || isCount(value)) return value;
-  throw new TypeError('a number of an answer counts something');
+  throw new TypeError('a number in an answer is a non-negative integer');
 }
 
-/** The same for a client: null for bytes that no store answers with. Only liars bring them about, and they must not bring down who hears it. */
+/**
+ * Decodes a store answer, or returns null if it is invalid. For clients, which must not crash on a Byzantine
+ * server's reply.
+ */
 export function readAnswer(bytes: Uint8Array): Answer | null {
   try {
     return decodeAnswer(bytes);

@@ -14,7 +14,7 @@ import {
   type Store,
 } from './index.js';
 
-/** The store as its documentation describes it, told a second time and as plainly as can be. */
+/** A minimal reference model of the store's documented behaviour. */
 class NaiveStore {
   readonly #entries = new Map<string, { readonly value: Json; readonly version: number }>();
 
@@ -101,8 +101,8 @@ function resultOf(answer: Uint8Array): CommandResult {
   return decodeResult(decoded.result);
 }
 
-describe('the store, whatever is asked of it', () => {
-  it('answers as a naive one does', () => {
+describe('the store under random commands', () => {
+  it('returns the same results as the reference model', () => {
     fc.assert(
       fc.property(fc.array(commands, { maxLength: 40 }), (asked) => {
         const store = opened();
@@ -118,7 +118,7 @@ describe('the store, whatever is asked of it', () => {
     );
   });
 
-  it('carries each command out once, however often and in whatever order its copies come', () => {
+  it('executes each command once, regardless of duplicates and their order', () => {
     const copies = fc.array(fc.nat({ max: 9 }), { minLength: 10, maxLength: 40 });
     fc.assert(
       fc.property(fc.array(commands, { minLength: 10, maxLength: 10 }), copies, (asked, order) => {
@@ -139,7 +139,7 @@ describe('the store, whatever is asked of it', () => {
     );
   });
 
-  it('goes on from a snapshot as if nothing had been', () => {
+  it('behaves identically after being restored from a snapshot', () => {
     fc.assert(
       fc.property(
         fc.array(commands, { maxLength: 30 }),
@@ -153,7 +153,7 @@ describe('the store, whatever is asked of it', () => {
           restored.restore(store.snapshot());
           expect(restored.appliedIndex).toBe(store.appliedIndex);
           expect(restored.snapshot()).toEqual(store.snapshot());
-          // Copies of earlier commands are among what follows.
+          // The following entries include duplicates of earlier commands.
           [...before.slice(-3), ...after].forEach((command, at) => {
             const entry = entryOf(command, Math.max(1, before.length - 2 + at), 1);
             const index = store.appliedIndex + 1;
@@ -166,7 +166,7 @@ describe('the store, whatever is asked of it', () => {
     );
   });
 
-  it('answers any bytes in the log, and the same at every node', () => {
+  it('answers arbitrary log bytes identically on every node', () => {
     fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 60 })), (entries) => {
         const [one, other] = [opened(), opened()];
@@ -189,8 +189,8 @@ describe('the store, whatever is asked of it', () => {
   });
 });
 
-describe('a snapshot', () => {
-  it('that was changed on the way is refused, or is one, and a refused one leaves the store as it was', () => {
+describe('a corrupted snapshot', () => {
+  it('either restores or throws SnapshotError and leaves the store unchanged', () => {
     fc.assert(
       fc.property(fc.array(commands, { maxLength: 10 }), fc.nat(), fc.nat({ max: 7 }), (asked, at, bit) => {
         const store = opened();

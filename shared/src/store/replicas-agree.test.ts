@@ -3,11 +3,17 @@ import { describe, expect, it } from 'vitest';
 import { encodeValue } from '../wire/index.js';
 import { createStore, decodeAnswer, encodeEnvelope, encodeOpenSession, storeLimits } from './index.js';
 
-/** Where what a replica applies, restores or agrees to is decided. `submitted.ts` is for the tab that submits. */
+/**
+ * The folders whose code determines replicated state. `submitted.ts` is exempt because only the submitting
+ * tab runs it.
+ */
 const folders = ['store', 'consensus', 'core', 'wire'];
 const notAsked = ['store/submitted.ts', 'wire/signaling.ts'];
 
-/** What a browser's tables or settings decide: letters, case, normal forms, the order of texts, how numbers are written. */
+/**
+ * Patterns for operations that depend on a browser's Unicode tables or locale: categories, case,
+ * normalisation, collation and number formats.
+ */
 const decidedByTables = [
   /\\[pP]\{/,
   /\/(?=\w*i)(?=\w*[uv])[dgimsuvy]{2,6}[.,;)]/,
@@ -27,11 +33,11 @@ function sources(): readonly (readonly [file: string, text: string])[] {
 }
 
 describe('replicas in different browsers', () => {
-  it('decide by nothing that a browser’s own tables say', () => {
+  it('use no operations that depend on Unicode tables or the locale', () => {
     const found = sources().flatMap(([file, text]) =>
       text
         .split('\n')
-        // The name of a type of messages, in ASCII, as the screen writes it.
+        // Allowed: capitalises an ASCII message type for display.
         .map((line) => line.replace('charAt(0).toUpperCase()', ''))
         .filter((line) => decidedByTables.some((pattern) => pattern.test(line)))
         .map((line) => `${file}: ${line.trim()}`),
@@ -39,22 +45,22 @@ describe('replicas in different browsers', () => {
     expect(found).toEqual([]);
   });
 
-  it('have a tab that submits do so for them', () => {
+  it('leave Unicode-dependent validation to submitted.ts', () => {
     const submitted = readFileSync(new URL('submitted.ts', import.meta.url), 'utf8');
     expect(decidedByTables.filter((pattern) => pattern.test(submitted))).toHaveLength(2);
   });
 
-  it('ask only the tab that submits for letters', () => {
+  it('do not import submitted.ts', () => {
     const users = sources().filter(([, text]) => text.includes("from './submitted.js'"));
     expect(users.map(([file]) => file)).toEqual(['store/index.ts']);
   });
 
   it.each([
-    ['a letter of a Unicode to come', '/\u{10940}\u{1ffff}'],
+    ['code points from a future Unicode version', '/\u{10940}\u{1ffff}'],
     ['a sign', '/☺'],
     ['another normal form', '/e\u0301'],
-    ['as many bytes as a path has', `/${'x'.repeat(storeLimits.pathBytesMax - 1)}`],
-  ])('all take a path with %s', (_what, path) => {
+    ['the maximum number of bytes', `/${'x'.repeat(storeLimits.pathBytesMax - 1)}`],
+  ])('accept a path with %s', (_what, path) => {
     expect(put(path)).toBe('result');
   });
 
@@ -62,17 +68,17 @@ describe('replicas in different browsers', () => {
     ['no part', '/'],
     ['an empty part', '/a//b'],
     ['17 parts', '/a'.repeat(17)],
-    ['more bytes than a path has', `/${'한'.repeat(1_371)}`],
-    ['the end of a line', '/a\nb'],
+    ['too many bytes', `/${'한'.repeat(1_371)}`],
+    ['a line break', '/a\nb'],
     ['a control character', '/a\u0085'],
-    ['another direction of writing', '/a\u202eb'],
-    ['half a character', '/a\ud83d'],
-  ])('all refuse a path with %s', (_what, path) => {
+    ['a direction override', '/a\u202eb'],
+    ['a lone surrogate', '/a\ud83d'],
+  ])('reject a path with %s', (_what, path) => {
     expect(put(path)).toBe('bad-command');
   });
 
-  it('answer an opening alike, made from a snapshot or not, whatever bytes its nonce has', () => {
-    // Half a surrogate pair, often enough that the codec writes it as another character.
+  it('answer a session opening with a malformed nonce identically before and after a snapshot', () => {
+    // Enough lone surrogates that the codec replaces them when re-encoding.
     const half = Array.from({ length: 60 }, () => [0xed, 0xa0, 0x80]).flat();
     const opening = Uint8Array.of(0x93, 1, 0xa1, 0x61, 0xd9, half.length, ...half);
     const first = createStore();

@@ -24,11 +24,11 @@ const say = (client: string, value: string): Command => ({ op: 'put', path: `/ch
 
 describe('below /chat', () => {
   test.each<[string, Command]>([
-    ['overwrite the word of another', say('ada', 'broccoli')],
-    ['swap the word of another', { op: 'cas', path: '/chat/ada', from: 'pizza', to: 'broccoli' }],
-    ['delete the word of another', { op: 'delete', path: '/chat/ada' }],
-    ['invent a speaker', { op: 'create', path: '/chat/nobody', value: 'broccoli' }],
-    ['invent a speaker with a deeper path', say('nobody/eve', 'broccoli')],
+    ["overwrite another client's message", say('ada', 'broccoli')],
+    ["swap another client's message", { op: 'cas', path: '/chat/ada', from: 'pizza', to: 'broccoli' }],
+    ["delete another client's message", { op: 'delete', path: '/chat/ada' }],
+    ['invent a sender', { op: 'create', path: '/chat/nobody', value: 'broccoli' }],
+    ['invent a sender with a deeper path', say('nobody/eve', 'broccoli')],
     ['number its own path', { op: 'create', path: '/chat/eve', value: 'broccoli', sequential: true }],
   ])('a client cannot %s', (_, command) => {
     const { store, submit } = setUp();
@@ -37,7 +37,7 @@ describe('below /chat', () => {
     expect(store.tally()).toEqual([['pizza', 1]]);
   });
 
-  test('the tally counts the last word of each client that is not excluded', () => {
+  test('the tally counts the latest value of each client that is not excluded', () => {
     const { store, submit } = setUp();
     submit('ada', say('ada', 'pizza'));
     for (const client of ['ada', 'jun']) submit(client, say(client, 'bulgogi'));
@@ -46,7 +46,7 @@ describe('below /chat', () => {
     expect(store.tally((client) => client === 'eve')).toEqual([['bulgogi', 2]]);
   });
 
-  test('the tally counts more speakers than a list can hold', () => {
+  test('the tally counts more senders than a list can hold', () => {
     const { store, submit } = setUp();
     const speakers = storeLimits.listPathsMax + 1;
     for (let i = 0; i < speakers; i++) submit(`n${i}`, say(`n${i}`, 'pizza'));

@@ -7,7 +7,10 @@ import type { Command } from './command.js';
  * every client, as in ZooKeeper without ACLs.
  */
 
-/** The attendance list and the queue for the chalk. A client has at most one entry in each, created by `queueEntryPrefix`. */
+/**
+ * The paths of the attendance list and the lock queue. A client has at most one entry in each, created with
+ * `queueEntryPrefix`.
+ */
 export const queuePaths = { attendance: '/here', chalk: '/chalk' } as const;
 
 /** Returns the path to which a sequential `create` appends its number in order to join a queue. */

@@ -19,16 +19,16 @@ function apply(command: Uint8Array): Answer {
 
 function opened(client: string, nonce: string): number {
   const answer = apply(encodeOpenSession(client, nonce));
-  if (answer.kind !== 'opened') throw new Error('a session is opened whenever it is asked for');
+  if (answer.kind !== 'opened') throw new Error('the session was not opened');
   return answer.session;
 }
 
-/** By a client of its own, which is named after it. */
+/** Opens a session for a new client whose name is the session id. */
 function open(): number {
   return opened(`${store.appliedIndex + 1}`, '');
 }
 
-/** Adds one to a counter, in a way that shows how often it was carried out: the version counts. */
+/** Returns a command that writes `/count`, whose version shows how often a command was executed. */
 function entry(
   session: number,
   sequence: number,
@@ -50,17 +50,17 @@ beforeEach(() => {
 });
 
 describe('a session', () => {
-  it('is named after the entry that opened it', () => {
+  it('has the index of the entry that opened it as its id', () => {
     expect([open(), open()]).toEqual([1, 2]);
   });
 
-  it('that nobody opened carries out nothing', () => {
+  it('executes nothing if it was never opened', () => {
     open();
     expect(apply(entry(7, 1))).toEqual({ kind: 'session-expired' });
     expect(version()).toBe(0);
   });
 
-  it('carries out commands in flight in any order, each once, and answers copies with the first answer', () => {
+  it('executes in-flight commands once in any order and answers duplicates with the original answer', () => {
     const session = open();
     const answers = new Map([5, 3, 1, 4, 2].map((sequence) => [sequence, apply(entry(session, sequence))]));
     expect(version()).toBe(5);
@@ -68,14 +68,14 @@ describe('a session', () => {
     expect(version()).toBe(5);
   });
 
-  it('keeps the numbers of different clients apart', () => {
+  it("has sequence numbers independent of other clients' sessions", () => {
     const [one, other] = [open(), open()];
     apply(entry(one, 1));
     apply(entry(other, 1));
     expect(version()).toBe(2);
   });
 
-  it('forgets answers that its client has had, and still carries nothing out twice', () => {
+  it('discards acknowledged answers and still executes nothing twice', () => {
     const session = open();
     for (const sequence of [1, 2, 3]) apply(entry(session, sequence));
     expect(apply(entry(session, 4, 3))).toMatchObject({ kind: 'result' });
@@ -85,14 +85,14 @@ describe('a session', () => {
     expect(version()).toBe(4);
   });
 
-  it('never carries out a command that its client had given up before it came', () => {
+  it('does not execute a late command below firstUnanswered', () => {
     const session = open();
     apply(entry(session, 9, 9));
     expect(apply(entry(session, 8))).toMatchObject({ kind: 'bad-command' });
     expect(version()).toBe(1);
   });
 
-  it('survives a client that claims to have had answers without end', () => {
+  it('copes with a huge jump in firstUnanswered', () => {
     const session = open();
     const far = Number.MAX_SAFE_INTEGER;
     apply(entry(session, far));
@@ -100,7 +100,7 @@ describe('a session', () => {
     expect(version()).toBe(1);
   });
 
-  it('is forgotten when as many others were active since it was', () => {
+  it('is evicted when it is the least recently used and the table is full', () => {
     const quiet = open();
     const active = open();
     for (let others = 2; others < sessionsMax; others++) open();
@@ -114,7 +114,7 @@ describe('a session', () => {
     expect(apply(entry(quiet, 3))).toMatchObject({ kind: 'result' });
   });
 
-  it('is forgotten whole when its client leaves too many answers open, so that no copy is carried out later', () => {
+  it('is evicted when it has too many unacknowledged answers, so that no duplicate runs later', () => {
     const session = open();
     for (let sequence = 1; sequence <= answersMax; sequence++) apply(entry(session, sequence));
     expect(apply(entry(session, answersMax + 1))).toEqual({ kind: 'session-expired' });
@@ -122,7 +122,7 @@ describe('a session', () => {
     expect(version()).toBe(answersMax);
   });
 
-  it('is forgotten when the answers left open are too large together', () => {
+  it('is evicted when its unacknowledged answers exceed the size limit', () => {
     const session = open();
     const other = open();
     apply(entry(other, 1, 1, 'x'.repeat(16_000)));
@@ -138,12 +138,12 @@ describe('a session', () => {
     expect(apply(entry(other, 2))).toMatchObject({ kind: 'result' });
   });
 
-  it('is opened once, however often its opening comes', () => {
+  it('is opened only once for a repeated nonce', () => {
     expect([opened('a', '1'), opened('a', '2'), opened('b', '1'), opened('a', '1')]).toEqual([1, 2, 3, 1]);
     expect(apply(entry(1, 1, 1, 0, 'a'))).toMatchObject({ kind: 'result' });
   });
 
-  it('is its opener’s: whoever else writes in it changes nothing, and uses up none of its numbers', () => {
+  it('ignores commands from any client but its opener', () => {
     const session = opened('owner', '');
     apply(entry(session, 1, 1, 'mine', 'owner'));
     const far = Number.MAX_SAFE_INTEGER;
@@ -152,7 +152,7 @@ describe('a session', () => {
     expect(version()).toBe(2);
   });
 
-  it('is driven out by none of another client, however many that one opens', () => {
+  it('is not evicted by another client that opens many sessions', () => {
     const session = opened('honest', '');
     const greedy = Array.from({ length: sessionsMax + 1 }, (_, at) => opened('greedy', `${at}`));
     expect(apply(entry(session, 1, 1, 0, 'honest'))).toMatchObject({ kind: 'result' });
@@ -160,7 +160,7 @@ describe('a session', () => {
     expect(kinds).toEqual(['session-expired', 'result', 'result', 'result', 'result']);
   });
 
-  it('keeps its answers when others leave more open than all may together', () => {
+  it('keeps its answers when other sessions exceed the total size limit', () => {
     const quiet = open();
     apply(entry(quiet, 1));
     const operation = encodeOperation({ op: 'get', path: '/count' });

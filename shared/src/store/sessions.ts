@@ -30,24 +30,24 @@ export type SessionState = readonly [
 ];
 
 /**
- * What `lookUp` finds: no such session of this client, a command already carried out with its first answer (null: the client has said that
- * it has it), or one that is new.
+ * The result of `lookUp`: the client has no such session, the command is new, or it is a duplicate. A
+ * duplicate comes with its original answer, or null if the client has already acknowledged that answer.
  */
 export type LookedUp =
   | { readonly kind: 'unknown' | 'new' }
   | { readonly kind: 'duplicate'; readonly answer: Uint8Array | null };
 
 /**
- * Which commands of which client have been carried out, and what was answered (Raft dissertation, 6.3). All of it
- * follows from the log, so all nodes agree about it.
+ * Deduplicates client commands by caching the answers in each session (Raft dissertation, section 6.3). The
+ * table is derived from the log, so it is identical on all nodes.
  */
 export class Sessions {
-  /** By least recent use in the log. */
+  /** Ordered from least to most recently used in the log. */
   readonly #sessions = new Map<number, Session>();
   #bytes = 0;
   #ended: number[] = [];
 
-  /** Opens the session `id` for a client. Answers with it, or with the one that the same opening has made before. */
+  /** Opens session `id` for a client and returns it, or returns the existing session with the same nonce. */
   open(id: number, client: NodeId, nonce: string): number {
     const own = [...this.#sessions].filter(([, session]) => session.client === client);
     const known = own.find(([, session]) => session.nonce === nonce);
@@ -60,8 +60,9 @@ export class Sessions {
   }
 
   /**
-   * Looks a command up. Answers below `firstUnanswered` are forgotten. A client that leaves too much unanswered loses its
-   * session: to refuse the command alone would not do, since a copy of it may come when there is room again.
+   * Looks up a command and discards the answers below `firstUnanswered`. A client with too many
+   * unacknowledged answers loses its session. Rejecting only the command would be unsafe, because a duplicate
+   * could be executed once there is space again.
    */
   lookUp({ client, session: id, sequence, firstUnanswered }: Omit<Envelope, 'operation'>): LookedUp {
     const session = this.#sessions.get(id);
@@ -77,7 +78,7 @@ export class Sessions {
     return { kind: 'unknown' };
   }
 
-  /** Keeps the answer of a command that `lookUp` found new. */
+  /** Caches the answer to a command that `lookUp` reported as new. */
   keep(id: number, sequence: number, answer: Uint8Array): void {
     const session = this.#sessions.get(id);
     if (session === undefined) return;
@@ -87,24 +88,24 @@ export class Sessions {
     while (this.#bytes > allAnswerBytesMax) this.#forgetLargest();
   }
 
-  /** Whose session it is; undefined where there is none. */
+  /** Returns the client that owns a session, or undefined if the session does not exist. */
   clientOf(id: number): NodeId | undefined {
     return this.#sessions.get(id)?.client;
   }
 
-  /** Ends a session: its commands are answered as those of one that never was. */
+  /** Ends a session. Its later commands are treated like those of an unknown session. */
   end(id: number): void {
     if (this.#sessions.has(id)) this.#forget(id);
   }
 
-  /** Sessions that have ended since it was last asked, for whatever reason. */
+  /** Returns the sessions that have ended, for any reason, since the last call. */
   takeEnded(): readonly number[] {
     const ended = this.#ended;
     if (ended.length > 0) this.#ended = [];
     return ended;
   }
 
-  /** What the answers of all take in a snapshot, at most. */
+  /** Upper bound on the snapshot size of all cached answers. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -134,7 +135,8 @@ export class Sessions {
     const { answers, firstUnanswered: first } = session;
     if (firstUnanswered <= first) return;
     session.firstUnanswered = firstUnanswered;
-    // A busy client moves on by one or two with each command; a hostile one by as much as a number holds.
+    // A normal client advances by one or two per command, but a hostile one can jump arbitrarily far, so
+    // iterate over the smaller range.
     const isStep = firstUnanswered - first < answers.size;
     const answered = isStep
       ? Array.from({ length: firstUnanswered - first }, (_, at) => first + at)
@@ -153,7 +155,10 @@ export class Sessions {
     if (oldest !== undefined) this.#forget(oldest);
   }
 
-  /** Who leaves much unanswered loses its own session by it, and nobody else's. */
+  /**
+   * Evicts the session with the most cached bytes, so that a client that hoards answers loses only its own
+   * session.
+   */
   #forgetLargest(): void {
     let [largest, most] = [0, 0];
     for (const [id, { bytes }] of this.#sessions) if (bytes > most) [largest, most] = [id, bytes];

@@ -20,8 +20,8 @@ const owner = (id: number, ...places: readonly string[]): readonly unknown[] => 
 ];
 const numbers = (length: number) => Array.from({ length }, (_, i) => i + 1);
 
-describe('a snapshot', () => {
-  it('holds entries in groups, and sessions with their answers', () => {
+describe('a store snapshot', () => {
+  it('decodes grouped entries and sessions with their answers', () => {
     const bytes = encodeValue([
       3,
       9,
@@ -35,73 +35,73 @@ describe('a snapshot', () => {
       digest,
       entries: [entry('/a'), entry('/b', 2)],
       sessions: [session(3, 1, 2), session(4, 1)],
-      belongings: [],
+      resources: [],
     });
   });
 
-  it('has its entries in lists that the codec takes, and is read whole', () => {
+  it("splits entries into groups within the codec's list limit and reads them all back", () => {
     const entries = numbers(10_001).map((at) => entry(`/${at}`));
-    const bytes = encodeSnapshot({ appliedIndex: 9, digest, entries, sessions: [], belongings: [] });
+    const bytes = encodeSnapshot({ appliedIndex: 9, digest, entries, sessions: [], resources: [] });
     const [, , , groups] = decodeValue(bytes) as readonly (readonly (readonly unknown[])[])[];
     expect(groups?.map(({ length }) => length)).toEqual([10_000, 1]);
     const read = decodeSnapshot(bytes).entries;
     expect([read.length, read.at(-1)]).toEqual([entries.length, entries.at(-1)]);
   });
 
-  it('without entries has no list of them, and what is read from it does not keep the whole of it', () => {
-    const bytes = encodeSnapshot({ appliedIndex: 9, digest, entries: [], sessions: [], belongings: [] });
+  it('has no groups when empty, and decodes to copies that do not retain its buffer', () => {
+    const bytes = encodeSnapshot({ appliedIndex: 9, digest, entries: [], sessions: [], resources: [] });
     expect(decodeValue(bytes)).toEqual([3, 9, digest, [], [], []]);
     expect(decodeSnapshot(bytes).digest.buffer.byteLength).toBe(digestBytes);
   });
 
-  it('is refused if it is truncated', () => {
+  it('is rejected if truncated', () => {
     expect(() => decodeSnapshot(encodeValue([3, 9, digest, [], [], []]).subarray(0, -1))).toThrow(
       SnapshotError,
     );
   });
 
-  it('may hold text behind a byte-order mark: disks do', () => {
+  it('preserves short text with a byte-order mark, which existing disks contain', () => {
     const marked = ['/a', { value: { '\ufeffx': '\ufeffx' }, version: 1 }];
     expect(decodeSnapshot(encodeValue([3, 9, digest, [[marked]], [], []])).entries).toEqual([marked]);
   });
 
   it.each<[string, unknown, string]>([
-    ['that is no list', { 0: 2 }, 'no snapshot of this store: all of it'],
-    ['without a version', ['3', 9, digest, [], [], []], 'no snapshot of this store: 0'],
+    ['that is not a list', { 0: 2 }, 'invalid store snapshot: root'],
+    ['without a version', ['3', 9, digest, [], [], []], 'invalid store snapshot: 0'],
     [
-      'with a digest that is no bytes',
+      'with a digest that is not binary',
       [3, 9, 'x'.repeat(digestBytes), [], [], []],
-      'no snapshot of this store: 2',
+      'invalid store snapshot: 2',
     ],
     [
-      'with a value that is no JSON',
+      'with a value that is not JSON',
       [3, 9, digest, [[['/a', { value: digest, version: 1 }]]], [], []],
       '3.0.0.1.value',
     ],
-    ['with a session that has no number', [3, 9, digest, [], [session(0)], []], '4.0.0'],
-    ['with an answer that has no number', [3, 9, digest, [], [session(3, 0)], []], '4.0.2.0.0'],
+    ['with session id 0', [3, 9, digest, [], [session(0)], []], '4.0.0'],
+    ['with sequence number 0', [3, 9, digest, [], [session(3, 0)], []], '4.0.2.0.0'],
     ['with too long a name', [3, 9, digest, [], [[1, 1, [], 'x'.repeat(65), '']], []], '4.0.3'],
     ['of another version', [2, 9, digest, [], [], []], 'start a new run'],
-    ['before the first entry of a log', [3, -1, digest, [], [], []], 'no snapshot of this store'],
-    ['with half a digest', [3, 9, digest.subarray(1), [], [], []], 'a digest'],
+    ['with a negative applied index', [3, -1, digest, [], [], []], 'invalid store snapshot'],
+    ['with a truncated digest', [3, 9, digest.subarray(1), [], [], []], 'a digest'],
     ['with an entry twice', [3, 9, digest, [[entry('/a')], [entry('/a')]], [], []], 'one entry twice'],
     [
-      'with an entry that was never put',
+      'with an entry of version 0',
       [3, 9, digest, [[entry('/a', 0)]], [], []],
-      'no snapshot of this store',
+      'invalid store snapshot',
     ],
-    ['with an entry at no path', [3, 9, digest, [[entry('a')]], [], []], 'a path'],
+    ['with an invalid path', [3, 9, digest, [[entry('a')]], [], []], 'a path'],
     [
-      'with more entries than a store',
+      'with too many entries',
       [3, 9, digest, Array.from({ length: 11 }, () => []), [], []],
-      'store: 3',
+      'snapshot: 3',
     ],
     [
       'with an entry of an unknown owner',
       [3, 9, digest, [[['/a', { value: 0, version: 1, owner: 4 }]]], [session(3)], [owner(3)]],
-      'belongs to nobody',
+      'without an owning session',
     ],
-    ['with an owner that has no session', [3, 9, digest, [], [session(3)], [owner(4)]], 'belongs to nobody'],
+    ['with an owner that has no session', [3, 9, digest, [], [session(3)], [owner(4)]], 'without an owning session'],
     ['with an owner twice', [3, 9, digest, [], [session(3)], [owner(3), owner(3)]], 'one owner twice'],
     [
       'with a watch twice',
@@ -119,22 +119,22 @@ describe('a snapshot', () => {
     ['with a session twice', [3, 9, digest, [], [session(3), session(3)], []], 'one session twice'],
     ['with an answer twice', [3, 9, digest, [], [session(3, 1, 1)], []], 'one answer twice'],
     [
-      'with more sessions than a store keeps',
+      'with too many sessions',
       [3, 9, digest, [], numbers(sessionsMax + 1).map((id) => session(id)), []],
-      'no snapshot of this store',
+      'invalid store snapshot',
     ],
     [
-      'with more answers than a session keeps',
+      'with too many answers in a session',
       [3, 9, digest, [], [session(3, ...numbers(answersMax + 1))], []],
-      'no snapshot of this store',
+      'invalid store snapshot',
     ],
-  ])('is refused: one %s', (_what, content, why) => {
+  ])('rejects a snapshot %s', (_what, content, why) => {
     expect(() => decodeSnapshot(encodeValue(content))).toThrow(SnapshotError);
     expect(() => decodeSnapshot(encodeValue(content))).toThrow(why);
   });
 });
 
-describe('what sessions keep', () => {
+describe('cached answers', () => {
   const keeping = (...sequences: readonly number[]): Sessions => {
     const sessions = new Sessions();
     sessions.open(1, 'client', '');
@@ -146,7 +146,7 @@ describe('what sessions keep', () => {
   const kept = (sessions: Sessions) =>
     sessions.state().map(([id, first, answers]) => [id, first, answers.map(([sequence]) => sequence)]);
 
-  it('goes once their client has had it, a step ahead or far away', () => {
+  it('are discarded once acknowledged, whether firstUnanswered advances a little or a lot', () => {
     const [each] = [keeping(1).bytes];
     const near = keeping(1, 2, 3, 4);
     expect(look(near, 5, 3)).toEqual({ kind: 'new' });
@@ -154,13 +154,13 @@ describe('what sessions keep', () => {
     const far = keeping(1, 2, 900);
     expect(look(far, 901, 900)).toEqual({ kind: 'new' });
     expect([kept(far), far.bytes]).toEqual([[[1, 900, [900]]], each]);
-    // A late copy, which says less, brings nothing back.
+    // A late duplicate with a lower `firstUnanswered` restores nothing.
     expect(look(far, 900, 1)).toMatchObject({ kind: 'duplicate' });
     expect(look(far, 899, 1)).toEqual({ kind: 'duplicate', answer: null });
     expect(kept(far)).toEqual([[1, 900, [900]]]);
   });
 
-  it('goes with a session that its client gives up for others, and nothing is kept for one that is not there', () => {
+  it('are discarded with an evicted session and never stored for an unknown one', () => {
     const sessions = keeping(1, 2);
     sessions.keep(7, 1, new Uint8Array(10));
     expect(kept(sessions)).toEqual([[1, 1, [1, 2]]]);

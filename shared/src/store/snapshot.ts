@@ -7,13 +7,13 @@ import { isJson, isPath, storeLimits } from './command.js';
 import type { SessionState } from './sessions.js';
 import type { Entry } from './tree.js';
 
-/** Since 3 it says what sessions own. */
+/** The snapshot format version. Version 3 added session resources. */
 const format = 3;
-/** Entries in one list: the codec bounds how long a list may be. */
+/** Entries are stored in groups of this size, because the codec limits the length of a list. */
 const groupMax = 10_000;
 export const digestBytes = 16;
 
-/** Bytes that are no snapshot of this version. */
+/** Thrown when bytes are not a valid store snapshot of this version. */
 export class SnapshotError extends Error {
   override readonly name = 'SnapshotError';
 }
@@ -28,7 +28,7 @@ export type SnapshotContent = {
 
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const positive = v.pipe(whole, v.minValue(1));
-/** A copy: a view would keep the whole snapshot in memory. */
+/** Copies the bytes, because a view would keep the whole snapshot in memory. */
 const bytes = v.pipe(
   v.instance(Uint8Array),
   v.transform((view) => view.slice()),
@@ -81,7 +81,7 @@ export function encodeSnapshot(content: SnapshotContent): Uint8Array {
   return encodeValue([format, appliedIndex, digest, groups, sessions, belongings]);
 }
 
-/** Throws `SnapshotError` when the bytes are no snapshot. */
+/** Decodes and validates a store snapshot. Throws a `SnapshotError` if it is invalid. */
 export function decodeSnapshot(snapshot: Uint8Array): SnapshotContent {
   const fields = readValue(snapshot);
   if (Array.isArray(fields) && Number.isInteger(fields[0]) && fields[0] !== format)
@@ -90,7 +90,7 @@ export function decodeSnapshot(snapshot: Uint8Array): SnapshotContent {
   if (!parsed.success) {
     const [issue] = parsed.issues;
     throw new SnapshotError(
-      `no snapshot of this store: ${v.getDotPath(issue) ?? 'all of it'}: ${issue.message}`,
+      `invalid store snapshot: ${v.getDotPath(issue) ?? 'root'}: ${issue.message}`,
     );
   }
   const [, appliedIndex, digest, groups, sessions, belongings] = parsed.output;
@@ -112,7 +112,7 @@ export function decodeSnapshot(snapshot: Uint8Array): SnapshotContent {
   return { appliedIndex, digest, entries, sessions, belongings };
 }
 
-/** What is owned belongs to a session that is there, and each watch is set once. */
+/** Checks that every resource belongs to an existing session and that no watch appears twice. */
 function checkOwners(
   entries: SnapshotContent['entries'],
   sessions: readonly SessionState[],
@@ -130,14 +130,14 @@ function checkOwners(
     owner === undefined || known.has(owner);
   const isSession = ([session, client]: BelongingsState): boolean => clients.get(session) === client;
   if (!entries.every(isOwned) || !belongings.every(isSession))
-    throw new SnapshotError('a snapshot holds what belongs to nobody');
+    throw new SnapshotError('a snapshot holds a resource without an owning session');
 }
 
 function readValue(snapshot: Uint8Array): unknown {
   try {
     return decodeValue(snapshot);
   } catch (error) {
-    if (error instanceof WireError) throw new SnapshotError(`no snapshot of this store: ${error.message}`);
+    if (error instanceof WireError) throw new SnapshotError(`invalid store snapshot: ${error.message}`);
     throw error;
   }
 }

@@ -28,7 +28,7 @@ let sequence: number;
 
 function openSession(): number {
   const answer = apply(encodeOpenSession('client', `client ${store.appliedIndex}`));
-  if (answer?.kind !== 'opened') throw new Error('a session is opened whenever it is asked for');
+  if (answer?.kind !== 'opened') throw new Error('the session was not opened');
   return answer.session;
 }
 
@@ -61,7 +61,7 @@ beforeEach(() => {
 });
 
 describe('a path', () => {
-  it('holds what was put there, and counts its changes', () => {
+  it('stores a value and increments its version on each change', () => {
     expect(look({ op: 'get', path: '/a' })).toEqual({
       ok: true,
       op: 'get',
@@ -80,13 +80,13 @@ describe('a path', () => {
     expect(look({ op: 'get', path: '/a' })).toMatchObject({ value: 'other', version: 2 });
   });
 
-  it('may hold null, which is something', () => {
+  it('can hold null as a value', () => {
     put('/a', null);
     expect(look({ op: 'get', path: '/a' })).toMatchObject({ value: null, version: 1 });
     expect(list('/')).toEqual(['/a']);
   });
 
-  it('is gone when deleted, and counts from one when it comes back', () => {
+  it('has no value after a delete and restarts at version 1', () => {
     put('/a', 1);
     put('/a', 2);
     expect(remove('/a')).toEqual({ ok: true, op: 'delete', path: '/a', existed: true, index: 4 });
@@ -95,7 +95,7 @@ describe('a path', () => {
     expect(put('/a', 3)).toMatchObject({ version: 1 });
   });
 
-  it('is changed under a condition only when the version matches', () => {
+  it('accepts a conditional write only if the version matches', () => {
     expect(put('/a', 1, 1)).toEqual({
       ok: false,
       op: 'put',
@@ -118,7 +118,7 @@ describe('a path', () => {
     expect(remove('/a', 0)).toMatchObject({ ok: true, existed: false });
   });
 
-  it('is compared by what its value says, whatever the order of keys', () => {
+  it('compares values in a compare-and-set regardless of key order', () => {
     put('/a', { x: { b: 1, a: [2] }, y: null });
     expect(run({ op: 'cas', path: '/a', from: { x: 1 }, to: 2 })).toEqual({
       ok: false,
@@ -137,13 +137,13 @@ describe('a path', () => {
     });
   });
 
-  it('counts as null for a compare-and-set where there is nothing', () => {
+  it('compares as null in a compare-and-set if it has no value', () => {
     expect(run({ op: 'cas', path: '/a', from: null, to: 1 })).toMatchObject({ ok: true, version: 1 });
   });
 });
 
 describe('the tree', () => {
-  it('makes parents come into being with their children, without a value', () => {
+  it('creates missing parents without a value', () => {
     put('/class/group/a', 1);
     expect(look({ op: 'get', path: '/class/group' })).toMatchObject({ value: null, version: 0 });
     expect(list('/')).toEqual(['/class']);
@@ -151,13 +151,13 @@ describe('the tree', () => {
     expect(put('/class/group', 'now', 0)).toMatchObject({ ok: true, version: 1 });
   });
 
-  it('lists direct children with their whole paths, sorted, and nothing for a path that is not there', () => {
+  it('lists direct children as sorted full paths, and nothing for a missing path', () => {
     for (const path of ['/c/z', '/c/10', '/c/é', '/c/a/b', '/c/한국', '/cc']) put(path, 1);
     expect(list('/c')).toEqual(['/c/10', '/c/a', '/c/z', '/c/é', '/c/한국']);
     expect(list('/nowhere')).toEqual([]);
   });
 
-  it('keeps the children of a deleted path, and drops parents that nothing is left below', () => {
+  it('keeps the children of a deleted path and prunes empty parents', () => {
     put('/a', 1);
     put('/a/b/c', 2);
     expect(remove('/a/b')).toMatchObject({ existed: false });
@@ -169,8 +169,8 @@ describe('the tree', () => {
   });
 });
 
-describe('a store that is full', () => {
-  it('refuses what would make it larger, with what is there', () => {
+describe('a full store', () => {
+  it('rejects a write that would make it larger and returns the current value', () => {
     const value = 'x'.repeat(storeLimits.bytesMax / 96 - 100);
     const entries = Array.from({ length: 96 }, (_, at) => [`/${at}`, { value, version: 1 }] as const);
     store.restore(encodeSnapshot({ ...decodeSnapshot(store.snapshot()), entries }));
@@ -182,37 +182,37 @@ describe('a store that is full', () => {
 });
 
 describe('a log entry', () => {
-  it('that is a no-op changes the applied index and the digest alone', () => {
+  it('changes only the applied index and the digest if it is a no-op', () => {
     const before = store.digest();
     expect(apply(null)).toBe(null);
     expect(store.appliedIndex).toBe(2);
     expect(store.digest()).not.toBe(before);
   });
 
-  it('must be the next one', () => {
+  it('must have the next index', () => {
     expect(() => store.apply(5, null)).toThrow('one after the other');
   });
 
   it.each<[string, Uint8Array]>([
     ['no bytes', new Uint8Array(0)],
-    ['bytes that are no value', new Uint8Array([0xc1, 0xff])],
-    ['a value that is no command', encodeValue({ op: 'put' })],
+    ['undecodable bytes', new Uint8Array([0xc1, 0xff])],
+    ['a value that is not a command', encodeValue({ op: 'put' })],
     ['an unknown tag', encodeValue([7])],
     ['a session that is text', encodeValue([0, 'x', 1, 1, new Uint8Array(0)])],
-  ])('that is no command of this store is answered so: %s', (_, bytes) => {
+  ])('is answered with bad-command if it is malformed: %s', (_, bytes) => {
     expect(apply(bytes)).toMatchObject({ kind: 'bad-command' });
   });
 
   it.each<[string, Uint8Array]>([
     ['no value', new Uint8Array([0xc1])],
     ['an unknown op', encodeValue({ op: 'inc', path: '/a' })],
-    ['a path of another kind', encodeValue({ op: 'put', path: 'a', value: 1 })],
+    ['an invalid path', encodeValue({ op: 'put', path: 'a', value: 1 })],
     [
       'a value too large',
       encodeValue({ op: 'put', path: '/a', value: 'x'.repeat(storeLimits.valueBytesMax) }),
     ],
     ['binary data', encodeValue({ op: 'put', path: '/a', value: new Uint8Array(3) })],
-  ])('with an operation that is none is answered so, alike at every node: %s', (_, operation) => {
+  ])('is answered with bad-command on every node if its operation is invalid: %s', (_, operation) => {
     const other = createStore();
     apply(encodeOpenSession('client', 'client 0'), other);
     const entry = encodeEnvelope({ client: 'client', session, sequence: 1, firstUnanswered: 1, operation });
@@ -222,7 +222,7 @@ describe('a log entry', () => {
     expect(list('/')).toEqual([]);
   });
 
-  it('may look as well: then its answer is of its place in the order', () => {
+  it('can hold a read, which sees the state at its position in the log', () => {
     put('/a', 1);
     expect(run({ op: 'get', path: '/a' })).toMatchObject({ value: 1 });
     expect(run({ op: 'list', path: '/' })).toMatchObject({ paths: ['/a'] });
@@ -236,17 +236,17 @@ describe('a query', () => {
     expect(store.digest()).toBe(before);
   });
 
-  it('that would change something, or is none, is refused in its answer', () => {
+  it('is rejected if it is a write or is malformed', () => {
     expect(() => look({ op: 'put', path: '/a', value: 1 })).toThrow('it goes through the log');
-    expect(() => decodeResult(store.query(new Uint8Array([0xc1])))).toThrow('not a value of this codec');
+    expect(() => decodeResult(store.query(new Uint8Array([0xc1])))).toThrow('invalid encoded value');
     expect(list('/')).toEqual([]);
   });
 });
 
-describe('a list', () => {
-  const tooMuch = 'there is too much right below /class: list a deeper path';
+describe('list', () => {
+  const tooMuch = '/class has too many children to list: list a deeper path';
 
-  it('of more paths than one answer holds is refused, and deeper ones are not', () => {
+  it('fails for a path with too many children but works on deeper paths', () => {
     const tree = new Tree();
     for (let i = 0; i < storeLimits.listPathsMax; i++) tree.put(`/class/${i}`, i);
     expect(tree.list('/class')).toHaveLength(storeLimits.listPathsMax);
@@ -256,7 +256,7 @@ describe('a list', () => {
     expect(tree.list('/')).toEqual(['/class']);
   });
 
-  it('of longer paths than one answer holds is refused, in a look and in the log, with what to do', () => {
+  it('fails with a helpful message if the result is too large, both as a query and through the log', () => {
     const parent = '/class';
     const name = (i: number): string => `${'한'.repeat(58)}${i}`;
     const path = (i: number): string => `${parent}/${name(i)}`;
@@ -277,7 +277,7 @@ describe('a list', () => {
 });
 
 describe('the digest', () => {
-  it('is equal where the same was applied in the same order, and different elsewhere', () => {
+  it('is equal exactly when the same entries were applied in the same order', () => {
     const commands = [1, 2, 3].map((value) =>
       encodeEnvelope({
         client: 'client',

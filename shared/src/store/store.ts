@@ -19,33 +19,46 @@ import { decodeSnapshot, digestBytes, encodeSnapshot } from './snapshot.js';
 import { Tree } from './tree.js';
 import { decodeClaim, type ExpiryClaim, isClaim, isRenewal } from './upkeep.js';
 
-/** The replicated state machine: equal entries in equal order give equal answers, digests and snapshots. */
+/**
+ * The replicated state machine. Applying the same entries in the same order gives the same answers, digests
+ * and snapshots.
+ */
 export interface Store {
   readonly appliedIndex: Index;
   /**
-   * Applies the entry at `index`, the one after `appliedIndex`. Answers as `decodeAnswer` reads, whatever the bytes are;
-   * null changes nothing and is answered with nothing.
+   * Applies the entry at `index`, which must follow `appliedIndex`. Returns an encoded answer (see
+   * `decodeAnswer`) for any input bytes. A null command is a no-op with an empty answer.
    */
   apply(index: Index, command: Uint8Array | null): Uint8Array;
-  /** Clients whose watches have fired since it was last asked, and whom no answer has told so. */
+  /** Returns the clients whose watches have fired since the last call and that no answer has informed yet. */
   takeUntold(): readonly NodeId[];
   /**
-   * Looks at the store (get, list). Answers as `decodeResult` reads; what can't be carried out is refused there. In an envelope the same is asked
-   * for a session, which is to hear its news as well: answered as `decodeAnswer` reads.
+   * Runs a read-only command and returns its encoded result or rejection (see `decodeResult`). If the command
+   * is wrapped in a session's envelope, returns an answer with that session's update instead (see
+   * `decodeAnswer`).
    */
   query(operation: Uint8Array): Uint8Array;
-  /** Sessions that end when they are silent for too long, each with the entry of its last command. */
+  /** Returns the sessions that expire when idle, each with the index of its last command. */
   expiring(): readonly (ExpiryClaim & Owner)[];
-  /** Counts the last word that each client has said to all, leaving out the clients for which `isExcluded` returns true. */
+  /** Counts each client's latest broadcast value, except for clients for which `isExcluded` returns true. */
   tally(isExcluded?: (client: NodeId) => boolean): Tally;
-  /** 32 hexadecimal digits over all that was applied and answered; equal histories, equal digests. */
+  /**
+   * Returns a hash of all applied commands and their answers, as 32 hex digits. Equal histories give equal
+   * digests.
+   */
   digest(): string;
   snapshot(): Uint8Array;
-  /** Becomes what a snapshot holds. Throws `SnapshotError`, and is unchanged then. */
+  /**
+   * Replaces the state with a snapshot's. Throws a `SnapshotError` and leaves the store unchanged if the
+   * snapshot is invalid.
+   */
   restore(snapshot: Uint8Array): void;
 }
 
-/** `claimsToExpire`: how many servers have to claim that a session's time is over. One is enough where none lies. */
+/**
+ * Creates an empty store. `claimsToExpire` is the number of servers that must claim that a session has timed
+ * out. One suffices without Byzantine faults.
+ */
 export function createStore(claimsToExpire = 1): Store {
   return new TreeStore(claimsToExpire);
 }
@@ -128,7 +141,7 @@ class TreeStore implements Store {
     this.#digest = digest;
   }
 
-  /** The answer is part of it, so that a node that answers otherwise shows, too. */
+  /** Includes the answer in the digest, so that a node that answers differently is detected too. */
   #mix(command: Uint8Array, answer: Uint8Array): void {
     const hash = sha256.create().update(this.#digest).update(command).update(answer);
     this.#digest = hash.digest().subarray(0, digestBytes);
@@ -137,13 +150,13 @@ class TreeStore implements Store {
   #answer(index: Index, bytes: Uint8Array): Uint8Array {
     const command = decodeLogCommand(bytes);
     if (command === null)
-      return encodeAnswer({ kind: 'bad-command', why: 'the entry is no command of this store' });
+      return encodeAnswer({ kind: 'bad-command', why: 'the entry is not a store command' });
     if (command.kind === 'command') return this.#once(index, command);
     const session = this.#sessions.open(index, command.client, command.nonce);
     return encodeAnswer({ kind: 'opened', session });
   }
 
-  /** Exactly once: a duplicate gets the first answer again. */
+  /** Executes a command exactly once. A duplicate gets the original answer. */
   #once(index: Index, envelope: Envelope): Uint8Array {
     const { session, sequence, heard = 0 } = envelope;
     const known = this.#sessions.lookUp(envelope);
@@ -180,7 +193,7 @@ class TreeStore implements Store {
     return noAnswer;
   }
 
-  /** As `#lookUp`, for a session, which is told its news. */
+  /** Runs a read within a session and attaches the session's update. */
   #lookUpFor({ client, session, heard = 0, operation }: Envelope): Uint8Array {
     if (this.#sessions.clientOf(session) !== client) return encodeAnswer({ kind: 'session-expired' });
     const result = isRenewal(operation) ? noAnswer : this.#lookUp(operation);
@@ -203,7 +216,10 @@ function withNews(result: Uint8Array, news: SessionNews | null): Answer {
   return news === null ? { kind: 'result', result } : { kind: 'result', result, news };
 }
 
-/** What a client sends is checked before; but whatever else gets here must have an answer, the same at every node. */
+/**
+ * Converts a validation error into a message. Clients validate their commands, but any other entry still
+ * needs the same answer on every node.
+ */
 function whyRefused(error: unknown): string {
   if (error instanceof CommandError || error instanceof WireError) return error.message;
   throw error;

@@ -3,8 +3,8 @@ import { encodeValue } from '../wire/index.js';
 import { storeLimits } from './index.js';
 import { Tree } from './tree.js';
 
-describe('a tree', () => {
-  it('counts its entries, and what they take in a snapshot, whatever became of them', () => {
+describe('KeyValueTree', () => {
+  it('tracks its entry count and snapshot size through puts, restores and deletes', () => {
     const bytesOf = (...entry: [path: string, value: unknown]): number =>
       encodeValue([entry[0], { value: entry[1], version: Number.MAX_SAFE_INTEGER }]).length;
     const tree = new Tree();
@@ -24,7 +24,7 @@ describe('a tree', () => {
     expect(seen()).toEqual([0, 0]);
   });
 
-  it('tells its entries in one order, parents first, whatever the order in which they came', () => {
+  it('lists entries in a canonical order, parents first', () => {
     const paths = ['/b', '/a', '/a/c', '/a/b/d', '/c/a'];
     const treeOf = (order: readonly string[]): Tree => {
       const tree = new Tree();
@@ -37,8 +37,8 @@ describe('a tree', () => {
   });
 });
 
-describe('a tree that is full', () => {
-  it('by its bytes takes what makes it no larger, and more once there is room', () => {
+describe('a full tree', () => {
+  it('at the byte limit, accepts only writes that do not grow it until space is freed', () => {
     const tree = new Tree();
     const count = 24;
     tree.put('/10', 'x'.repeat(100_000));
@@ -53,7 +53,7 @@ describe('a tree that is full', () => {
     expect(tree.put('/10', value)).toBe(5);
   });
 
-  it('by its entries takes other values, and other paths once one is gone', () => {
+  it('at the entry limit, accepts updates but no new paths until one is deleted', () => {
     const tree = new Tree();
     for (let at = 0; at < storeLimits.entriesMax; at++) tree.restore(`/k${at}`, { value: 0, version: 1 });
     expect(tree.put('/other', 0)).toBe(null);
@@ -64,8 +64,8 @@ describe('a tree that is full', () => {
   });
 });
 
-describe('a list', () => {
-  it('has so many bytes at most, those of whole paths', () => {
+describe('list', () => {
+  it('limits the total size of the full paths it returns', () => {
     const tree = new Tree();
     const fitting = storeLimits.listBytesMax / 4_096;
     for (let at = 0; at < fitting; at++) tree.put(`/c/${`${at}`.padEnd(4_093, 'x')}`, 0);

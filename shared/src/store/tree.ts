@@ -2,9 +2,9 @@ import { utf8Length } from '../core/index.js';
 import { encodedLength } from '../wire/index.js';
 import { type CommandResult, type Json, storeLimits } from './command.js';
 
-/** `owner` is the session that an ephemeral entry goes with. */
+/** A value with its version. `owner` is the session that owns an ephemeral entry. */
 export type Entry = { readonly value: Json; readonly version: number; readonly owner?: number };
-/** `bytes` is what the entry counts for against the tree's bound. */
+/** `bytes` is the entry's contribution to the tree's size limit. */
 type Branch = { entry: Entry | null; bytes: number; readonly children: Map<string, Branch> };
 
 const nothing: Entry = { value: null, version: 0 };
@@ -17,38 +17,41 @@ function segmentsOf(path: string): string[] {
   return path === '/' ? [] : path.slice(1).split('/');
 }
 
-/** What the entry takes in a snapshot, whatever its version grows to. */
+/** Returns the entry's size in a snapshot, assuming the largest possible version. */
 function bytesOf(path: string, { value, owner }: Omit<Entry, 'version'>): number {
   return encodedLength([path, { value, version: Number.MAX_SAFE_INTEGER, owner }]);
 }
 
-/** The hierarchical key-value tree. A parent need not have a value; a path with neither value nor children is not there. */
+/**
+ * The hierarchical key-value tree. A parent need not have a value. A path with neither a value nor children
+ * does not exist.
+ */
 export class Tree {
   readonly #root = branch();
   #size = 0;
   #bytes = 0;
 
-  /** Paths that have a value. */
+  /** Number of paths that have a value. */
   get size(): number {
     return this.#size;
   }
 
-  /** What all entries take in a snapshot, at most. */
+  /** Upper bound on the snapshot size of all entries. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** The value and version at `path`; null and 0 where there is none. */
+  /** Returns the value and version at `path`, or null and 0 if it has no value. */
   get(path: string): Entry {
     return this.#find(path)?.entry ?? nothing;
   }
 
-  /** Returns the last segments of the paths right below `path`, sorted, however many there are. */
+  /** Returns the sorted names of a path's children, without a size limit. */
   childNames(path: string): string[] {
     return [...(this.#find(path)?.children.keys() ?? [])].sort();
   }
 
-  /** The paths right below `path`, sorted; null when they are more than one answer holds. */
+  /** Returns the sorted paths of a path's children, or null if they exceed the limits of one result. */
   list(path: string): string[] | null {
     const prefix = path === '/' ? '/' : `${path}/`;
     const segments = [...(this.#find(path)?.children.keys() ?? [])];
@@ -58,7 +61,7 @@ export class Tree {
     return segments.sort().map((segment) => prefix + segment);
   }
 
-  /** How many parts of `path`, from the top on, are there: the first of them that is missing is no child of the one before. */
+  /** Returns the number of leading segments of `path` that exist in the tree. */
   depth(path: string): number {
     let at: Branch | undefined = this.#root;
     let depth = 0;
@@ -70,7 +73,9 @@ export class Tree {
     return depth;
   }
 
-  /** Sets the value; answers the new version, or null when the tree is full. An entry stays with its owner, whoever changes it. */
+  /**
+   * Sets a value and returns its new version, or null if the tree is full. An existing entry keeps its owner.
+   */
   put(path: string, value: Json, newOwner?: number): number | null {
     const at = this.#find(path);
     const version = (at?.entry ?? nothing).version + 1;
@@ -84,7 +89,7 @@ export class Tree {
     return version;
   }
 
-  /** Puts an entry in its place as a snapshot has it. */
+  /** Inserts an entry from a snapshot unchanged. */
   restore(path: string, entry: Entry): void {
     this.#set(path, entry, bytesOf(path, entry));
   }
@@ -105,7 +110,7 @@ export class Tree {
     at.bytes = bytes;
   }
 
-  /** Takes the value away, children stay. Answers whether there was one. */
+  /** Deletes a path's value and keeps its children. Returns whether it had a value. */
   delete(path: string): boolean {
     const way: { readonly parent: Branch; readonly segment: string; readonly child: Branch }[] = [];
     let at = this.#root;
@@ -127,7 +132,7 @@ export class Tree {
     return true;
   }
 
-  /** All entries, parents before children, siblings sorted: equal trees, equal lists. */
+  /** Returns all entries in a canonical order: parents before children, and siblings sorted. */
   entries(): (readonly [path: string, entry: Entry])[] {
     const found: (readonly [string, Entry])[] = [];
     const visit = (at: Branch, path: string): void => {
@@ -148,12 +153,12 @@ export class Tree {
   }
 }
 
-/** The path that the first `depth` parts of a path make. */
+/** Returns the path made of the first `depth` segments of `path`. */
 export function pathAt(path: string, depth: number): string {
   return `/${segmentsOf(path).slice(0, depth).join('/')}`;
 }
 
-/** What a condition that did not hold answers. */
+/** Builds the result of a command whose condition failed. */
 export function refusal(
   op: Extract<CommandResult, { ok: false }>['op'],
   path: string,

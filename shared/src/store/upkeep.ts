@@ -2,18 +2,20 @@ import { equalBytes, type Index } from '../core/index.js';
 import { decodeValue, encodeValue, WireError } from '../wire/index.js';
 
 /*
- * Operations that no user types: by them a session goes on, or ends. They are lists, where users' commands are objects, so that their first byte
- * tells them.
+ * Internal operations that renew or expire a session. They are encoded as lists, whereas user commands are
+ * objects, so the first byte distinguishes them.
  */
 
-/** A client's word that it is still there. */
+/** The keep-alive operation with which a client renews its session. */
 export const renewal: Uint8Array = encodeValue(['renew']);
 
 export function isRenewal(operation: Uint8Array): boolean {
   return equalBytes(operation, renewal);
 }
 
-/** A server's word that it has heard nothing of a session for its whole time, since its command at entry `lastUse`. */
+/**
+ * A server's claim that a session has been idle for its whole timeout since the command at index `lastUse`.
+ */
 export type ExpiryClaim = { readonly session: number; readonly lastUse: Index };
 
 export function encodeClaim({ session, lastUse }: ExpiryClaim): Uint8Array {
@@ -22,12 +24,14 @@ export function encodeClaim({ session, lastUse }: ExpiryClaim): Uint8Array {
 
 const [claimHead] = encodeClaim({ session: 1, lastUse: 1 });
 
-/** Whether it is to be read as a claim. Who takes commands into the log takes these from servers alone. */
+/**
+ * Returns whether an operation is to be treated as an expiry claim. Only servers may append these to the log.
+ */
 export function isClaim(operation: Uint8Array): boolean {
   return operation[0] === claimHead;
 }
 
-/** Null for what claims nothing, whatever the bytes are. */
+/** Decodes an expiry claim, or returns null for any other bytes. */
 export function decodeClaim(operation: Uint8Array): ExpiryClaim | null {
   const fields = readFields(operation);
   if (!Array.isArray(fields)) return null;
@@ -36,7 +40,7 @@ export function decodeClaim(operation: Uint8Array): ExpiryClaim | null {
   return { session, lastUse };
 }
 
-/** A list's fields; null where the bytes are no value. */
+/** Decodes a value, or returns null if the bytes are invalid. */
 export function readFields(bytes: Uint8Array): unknown {
   try {
     return decodeValue(bytes);

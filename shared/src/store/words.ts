@@ -3,7 +3,7 @@ import { saidIn } from './chat.js';
 import { type Command, type Json, readOperation } from './command.js';
 import { decodeLogCommand } from './envelope.js';
 
-/** A command as one would type it. */
+/** Formats a command as a user would type it. */
 export function commandText(command: Command): string {
   switch (command.op) {
     case 'put':
@@ -21,14 +21,14 @@ export function commandText(command: Command): string {
   }
 }
 
-/** A value as one would type it. */
+/** Formats a value as a user would type it. */
 export function valueText(value: Json): string {
   return typeof value === 'string' && value !== '' && readValue(value) === value
     ? value
     : JSON.stringify(value);
 }
 
-/** The value that somebody typed: JSON where it parses as such, else text. */
+/** Parses a typed value as JSON, or returns it as a string if it is not valid JSON. */
 export function readValue(text: string): Json {
   try {
     return JSON.parse(text) as Json;
@@ -38,10 +38,16 @@ export function readValue(text: string): Json {
   }
 }
 
-/** What somebody has written with an entry. `request` names it among all of theirs: one that was asked for again has the same. */
+/**
+ * The author and text of a log entry. `request` identifies the command among the author's, and is the same
+ * for retries.
+ */
 export type Written = { readonly author: NodeId; readonly text: string; readonly request: string };
 
-/** An entry's words, and whose they are: null for what only looks on, or goes with its owner. */
+/**
+ * Returns an entry's author and text. Returns null for watches, ephemeral creates and entries that hold no
+ * user command.
+ */
 export function writtenIn(entry: Uint8Array): Written | null {
   const command = decodeLogCommand(entry);
   if (command?.kind !== 'command') return null;
@@ -53,7 +59,10 @@ export function writtenIn(entry: Uint8Array): Written | null {
   return text === null ? null : { author, text, request: `${session}/${sequence}` };
 }
 
-/** An entry of the log as one would type it, and of what somebody said the words alone. Null where it holds no command. */
+/**
+ * Formats a log entry as a user would type it, or only the value for a broadcast. Returns null if it holds no
+ * user command.
+ */
 export function wordsOf(entry: Uint8Array): string | null {
   const command = decodeLogCommand(entry);
   const operation = command?.kind === 'command' ? readOperation(command.operation) : null;

@@ -1,4 +1,7 @@
-/** A row of a README's table of options: `| name | default | from to |`. Options that are no numbers have no range. */
+/**
+ * A row of a README's options table, in the form `| name | default | min to max |`. Non-numeric options have
+ * no range.
+ */
 export type OptionRow = {
   readonly name: string;
   readonly byDefault: string;

@@ -12,7 +12,10 @@ import { decodeValue, encodeValue } from '../wire/index.js';
 type Body<Message> =
   ProcessEvent<Message> extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
 
-/** One server by itself, whose disk writes when it is told to: what a single step does can be written down. */
+/**
+ * Runs a single Process for unit tests. Disk writes complete only on `flush`, so that tests can assert the
+ * effects of each step.
+ */
 export class Solo<State, Message> {
   readonly #process: Process<State, Message, unknown>;
   readonly #init: Parameters<Process<State, Message, unknown>['create']>[0];
@@ -36,14 +39,14 @@ export class Solo<State, Message> {
     this.state = process.create(this.#init);
   }
 
-  /** A life begins: with what the disk holds, its first write durable, and links to these. */
+  /** Starts the Process from its disk, completes its initial writes and connects the given peers. */
   start(...linked: readonly string[]): Effect<Message>[] {
     const effects = [...this.step({ type: 'start', disk: this.#disk }), ...this.flush()];
     for (const peer of linked) effects.push(...this.step({ type: 'peerUp', peer }));
     return effects;
   }
 
-  /** Its memory goes, and what had not reached the disk; what had, a new life begins with. */
+  /** Crashes the Process, losing its memory and pending writes, and starts it again from its disk. */
   restart(...linked: readonly string[]): Effect<Message>[] {
     this.#pending = [];
     this.state = this.#process.create(this.#init);
@@ -59,7 +62,7 @@ export class Solo<State, Message> {
     return effects;
   }
 
-  /** All that is being written is durable, and so on until nothing is. Answers with what came of it. */
+  /** Completes all pending writes, including those that they trigger, and returns the resulting effects. */
   flush(): Effect<Message>[] {
     const effects: Effect<Message>[] = [];
     for (let next = this.#pending.shift(); next !== undefined; next = this.#pending.shift()) {
@@ -77,7 +80,7 @@ export class Solo<State, Message> {
     return this.step({ type: 'propose', request, operation: bytes(text) });
   }
 
-  /** So much time passes, and then this timer fires. */
+  /** Advances the clock by `afterMs` and then fires the timer. */
   fire(timer: string, afterMs: number): Effect<Message>[] {
     this.nowMs += afterMs;
     return this.step({ type: 'timeout', timer });
@@ -88,14 +91,14 @@ export function bytes(text: string): Uint8Array {
   return Uint8Array.from(text, (letter) => letter.charCodeAt(0));
 }
 
-/** What was sent, each as `to`, then the message. */
+/** Returns the messages in the effects as `[to, message]` pairs. */
 export function sent<Message>(
   effects: readonly Effect<Message>[],
 ): (readonly [to: string, message: Message])[] {
   return effects.flatMap((effect) => (effect.type === 'send' ? [[effect.to, effect.message] as const] : []));
 }
 
-/** What was delivered, as `origin/sequence payload`. */
+/** Returns the broadcasts delivered in the effects, formatted as `origin/sequence payload`. */
 export function delivered(effects: readonly Effect<unknown>[]): string[] {
   return effects.flatMap((effect) => {
     if (effect.type !== 'indicate' || !isDelivery(effect.output)) return [];
@@ -104,7 +107,7 @@ export function delivered(effects: readonly Effect<unknown>[]): string[] {
   });
 }
 
-/** As it comes back from a disk. */
+/** Copies a value by encoding and decoding it, as a real disk would. */
 function copy(value: unknown): unknown {
   return decodeValue(encodeValue(value));
 }

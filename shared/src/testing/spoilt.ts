@@ -1,4 +1,6 @@
-/** Copies of a message that no parser may take: with a field missing, one too many, or something in one that never stands there. */
+/**
+ * Returns copies of a message that a parser must reject, each with an extra, missing or wrongly typed field.
+ */
 export function spoilt(message: object): readonly object[] {
   const fields = Object.keys(message).filter((field) => field !== 'type');
   return [

@@ -1,8 +1,11 @@
 import type { DiskOp, Effect } from '../core/index.js';
 
 /**
- * Each effect in a line, with all that it says, so that a test can hold a whole step to the letter: `b <- prepare, ballot 1 (write 1)` is a
- * message that waits for a write, `write 1: proposer = 1` that write, `ballot in 300 ms` a timer that is set, `no ballot` one that is cancelled.
+ * Formats each effect as one line, so that a test can assert a whole step.
+ *
+ * - `b <- prepare, ballot 1 (write 1)`: a message that waits for write 1.
+ * - `write 1: proposer = 1`: that write.
+ * - `ballot in 300 ms`, `no ballot`: a timer that is set, and one that is cancelled.
  */
 export function told<Message extends { readonly type: string }>(
   effects: readonly Effect<Message>[],
@@ -42,7 +45,7 @@ function partsOf(value: object): string[] {
   return Object.entries(value).map(([name, part]) => `${name} ${textOf(part)}`);
 }
 
-/** Bytes as the letters that they are in tests. */
+/** Formats a value. Bytes are shown as text, since tests use ASCII payloads. */
 function textOf(value: unknown): string {
   if (value instanceof Uint8Array) return JSON.stringify(String.fromCharCode(...value));
   if (Array.isArray(value)) return `[${value.map(textOf).join(' ')}]`;

@@ -1,6 +1,7 @@
 /**
- * How much noise a node tells: so much a second, and so much at once after a quiet time; and how many pieces of what was
- * committed it tells in one event, which costs every reader less than an event each.
+ * Rate limits for a node's droppable trace events: a sustained rate per second and a burst size, both in
+ * events and in bytes. `maxMergedBatches` is the number of consecutive commit batches that may be merged into
+ * one `applied` event, which is cheaper for readers than one event per batch.
  */
 export type TraceLimits = {
   readonly eventsPerSecond: number;
@@ -10,7 +11,9 @@ export type TraceLimits = {
   readonly piecesMax: number;
 };
 
-/** For readers in the same process, which nothing delays. */
+/**
+ * Trace limits that never drop an event. For readers in the same process, where bandwidth does not matter.
+ */
 export const everything: TraceLimits = {
   eventsPerSecond: Number.POSITIVE_INFINITY,
   eventsBurst: Number.POSITIVE_INFINITY,
@@ -19,7 +22,10 @@ export const everything: TraceLimits = {
   piecesMax: 1,
 };
 
-/** Two buckets of tokens, one of events and one of bytes, that fill up as real time goes by. */
+/**
+ * Rate-limits trace events with two token buckets, one for events and one for bytes, which refill in real
+ * time.
+ */
 export class Allowance {
   #limits: TraceLimits;
   #events: number;
@@ -33,7 +39,7 @@ export class Allowance {
     this.#atMs = nowMs;
   }
 
-  /** Goes by other limits from now on; what was saved up stays, as far as they allow it. */
+  /** Replaces the limits. Accumulated tokens are kept, up to the new burst sizes. */
   limit(limits: TraceLimits, nowMs: number): void {
     this.#fill(nowMs);
     this.#limits = limits;
@@ -41,7 +47,10 @@ export class Allowance {
     this.#bytes = Math.min(this.#bytes, limits.bytesBurst);
   }
 
-  /** Takes one event out, if it may be told. Its size is asked for only where the number of events allows it. */
+  /**
+   * Consumes the tokens for one event, or returns false if there are too few. Calls `sizeOf` only if an event
+   * token is available.
+   */
   spend(sizeOf: () => number, nowMs: number): boolean {
     this.#fill(nowMs);
     if (this.#events < 1) return false;
@@ -54,7 +63,7 @@ export class Allowance {
 
   #fill(nowMs: number): void {
     const seconds = (nowMs - this.#atMs) / 1_000;
-    // Nothing times infinity is no number.
+    // Avoid 0 * Infinity, which is NaN.
     if (seconds <= 0) return;
     this.#atMs = nowMs;
     const { eventsPerSecond, eventsBurst, bytesPerSecond, bytesBurst } = this.#limits;
@@ -63,10 +72,13 @@ export class Allowance {
   }
 }
 
-/** What an event's envelope takes, about. */
+/** Approximate size of an event's envelope. */
 const envelopeBytes = 120;
 
-/** About how many bytes an event takes before it is compressed: for an allowance, not for a buffer. */
+/**
+ * Estimates an event's uncompressed size in bytes. Accurate enough for rate limiting, but not for sizing a
+ * buffer.
+ */
 export function roughBytes(body: object): number {
   return envelopeBytes + bytesOf(body);
 }

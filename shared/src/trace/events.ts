@@ -1,6 +1,6 @@
 import type { Index, InstanceName, MessageInfo, NodeId, Observation, Reign, RunId } from '../core/index.js';
 
-/** Why a message that was sent will not be delivered. */
+/** The reason why a sent message will not be delivered. */
 export type LossReason =
   | 'cut'
   | 'drop'
@@ -13,46 +13,57 @@ export type LossReason =
   | 'invalid'
   | 'forged';
 
-/** One message of one sender in one life: `sender:life:number`. Joins `sent`, `arrived`, `delivered` and `lost`. */
+/**
+ * Identifies a message as `sender:incarnation:number`. Links its `sent`, `arrived`, `delivered` and `lost`
+ * events.
+ */
 export type MessageId = string;
 
-/** A fault of the lab that touched a message. */
+/** The kind of injected network fault that affected a message. */
 export type TouchedBy = 'cut' | 'drop' | 'delay' | 'duplicate';
 
-/** A timer that is running: when it was set and when it is due, in ms of the node's lab clock. */
+/** The times at which a running timer was set and is due, in ms of the node's cluster time. */
 export type RunningTimer = { readonly setAtMs: number; readonly dueAtMs: number };
 
-/** Pieces that one `applied` tells together. */
+/** Maximum number of commit batches merged into one `applied` event. */
 export const piecesMax = 64;
 
-/** Of a delivered payload at most so many characters are told. */
+/** Maximum number of characters in the preview of a delivered payload. */
 export const previewMax = 64;
 
-/** Words that a summary tells of what was decided last, and characters of each. */
+/**
+ * Maximum number of recently committed commands in a node's summary, and (below) the maximum length of each.
+ */
 export const decidedMax = 3;
 export const decidedLengthMax = 48;
-/** Words that it tells of those that most have said. */
+/** Maximum number of values in a summary's tally of the most frequently broadcast values. */
 export const talliedMax = 6;
 
-/** Entries whose words are told in one event: of more at once, the newest. */
+/** Maximum number of log entries in one `written` event. If there are more, the newest are reported. */
 export const wordsToldMax = 16;
 
-/** Commands of one proposal whose words are told. */
+/** Maximum number of commands in one `proposed` event. */
 export const proposedToldMax = 4;
 
-/** Bytes of a signed statement in evidence, and of a signature. */
+/** Maximum size of a signed statement in an `evidence` event, and (below) of its signature. */
 export const evidenceBytesMax = 2_048;
 export const evidenceSignatureBytesMax = 128;
 
-/** What one sender has said to one receiver, told together. */
+/** Maximum number of unsigned claims from one sender in one trace event. */
 export const sayingsMax = 32;
 
-/** Bytes that were signed and their signature, in hexadecimal, and who told them to the node that tells this. */
+/**
+ * A signed statement and its signature, both in hexadecimal, and the node from which the reporting node
+ * received it.
+ */
 export type SignedBytes = { readonly bytes: string; readonly signature: string; readonly from: NodeId };
 
-/** What happened, without who and when. Kinds are told apart by `type`; fields are plain data. */
+/**
+ * The payload of a trace event, without the envelope that gives node and time. A union of plain data,
+ * discriminated by `type`.
+ */
 export type TraceBody =
-  /** A node's whole visible state; a reader that missed events starts anew from it. */
+  /** A node's complete visible state. A reader that has missed events resynchronises from it. */
   | {
       readonly type: 'keyframe';
       readonly observation: Observation | null;
@@ -71,7 +82,9 @@ export type TraceBody =
       readonly info: MessageInfo;
       readonly bytes: number;
     }
-  /** It is in the receiver's inbox and will be delivered at `dueAtMs` of the receiver's lab clock. */
+  /**
+   * The message is in the receiver's inbox and will be delivered at `dueAtMs` of the receiver's cluster time.
+   */
   | {
       readonly type: 'arrived';
       readonly message: MessageId;
@@ -96,8 +109,11 @@ export type TraceBody =
   | { readonly type: 'timerFired'; readonly timer: string }
   | { readonly type: 'persisted'; readonly write: number; readonly ops: number }
   /**
-   * The observation changed, or a timer of the instance was set or cancelled. Only in a summary, which is for those who follow no trace:
-   * the last entry `applied`, with the store's digest after it, the last words `decided`, the newest last, and a `tally` of what was said to all.
+   * The observation changed, or one of the instance's timers was set or cancelled.
+   *
+   * The optional fields appear only in summaries, which are for readers that do not follow the trace:
+   * `applied` is the last applied index with the store's digest after it, `decided` lists the latest
+   * committed commands (newest last), and `tally` counts the broadcast values.
    */
   | {
       readonly type: 'state';
@@ -105,11 +121,12 @@ export type TraceBody =
       readonly timers: { readonly [timer: string]: RunningTimer };
       readonly applied?: readonly [Index, string];
       readonly decided?: readonly string[];
-      readonly tally?: readonly (readonly [word: string, count: number])[];
+      readonly tally?: readonly (readonly [value: string, count: number])[];
     }
   /**
-   * The store has applied these entries; `digest` is the store's after the last. Where they were committed in several pieces
-   * one after the other, and are told together, `earlier` has the last entry of each earlier piece, with the digest after it.
+   * The store applied the entries `first` to `last`, and `digest` is its digest afterwards. If the event
+   * merges several consecutive commit batches, `earlier` holds the last index and digest of each earlier
+   * batch.
    */
   | {
       readonly type: 'applied';
@@ -119,41 +136,43 @@ export type TraceBody =
       readonly earlier?: readonly (readonly [Index, string])[];
     }
   /**
-   * New entries in words, each with the reign that it was written under and whose command it is. Whoever leads tells them, once; where nobody is
-   * believed, each node what it has carried out. What has no words, such as the opening of a session, is not among them. `request` is the same where its
-   * author has asked for it again: then it is carried out once.
+   * New log entries as readable text, each with its epoch and author. The leader reports each entry once. In
+   * protocols that do not trust the leader, every node reports the entries it has executed. Entries without a
+   * text, such as opening a session, are omitted. A retried command has the same `request` and is executed
+   * only once.
    */
   | {
       readonly type: 'written';
-      readonly entries: readonly (readonly [Index, Reign, author: NodeId, words: string, request: string])[];
+      readonly entries: readonly (readonly [Index, Reign, author: NodeId, text: string, request: string])[];
     }
   /**
-   * What this node has accepted for a sequence number, in words, where a leader is not believed: others may have been told something else there. Of many
-   * commands the first ones. `digest` is as the observation shows it.
+   * The commands that this node accepted for a sequence number, as readable text. Emitted by protocols that
+   * do not trust the leader, which may have sent other commands to other nodes. Large batches are cut to
+   * their first commands. `digest` has the same form as in the observation.
    */
   | {
       readonly type: 'proposed';
       readonly sequence: number;
       readonly reign: Reign;
       readonly digest: string;
-      readonly entries: readonly (readonly [author: NodeId, words: string, request: string])[];
+      readonly entries: readonly (readonly [author: NodeId, text: string, request: string])[];
     }
   /**
-   * A broadcast was delivered at this node; in the order of these events it was. `isRecovered`: in an earlier life, and its
-   * log still tells.
+   * This node delivered a broadcast message. The order of these events is the delivery order. `isRecovered`
+   * means that an earlier incarnation delivered the message and it was read back from the log.
    */
   | {
       readonly type: 'delivery';
       readonly origin: NodeId;
       readonly incarnation: number;
       readonly sequence: number;
-      /** Of the payload. */
+      /** Size of the payload. */
       readonly bytes: number;
       readonly digest: string;
       readonly preview: string;
       readonly isRecovered: boolean;
     }
-  /** Role, reign or leader changed. */
+  /** The node's role, epoch or leader changed. */
   | {
       readonly type: 'role';
       readonly role: string;
@@ -169,18 +188,21 @@ export type TraceBody =
     }
   | { readonly type: 'peer'; readonly peer: NodeId; readonly up: boolean }
   | { readonly type: 'pace'; readonly pace: number; readonly paused: boolean }
-  /** As this node knows, these are now the links between voters that cuts of the lab have stopped, each in one direction. */
+  /**
+   * The directed links between voters that injected partitions currently block, as far as this node knows.
+   */
   | { readonly type: 'cuts'; readonly links: readonly (readonly [from: NodeId, to: NodeId])[] }
   | {
       readonly type: 'note';
       readonly code: string;
       readonly data: { readonly [key: string]: string | number | boolean | null };
-      /** The protocol says that it can prove a broken rule: a vote, say. */
+      /** Set by the protocol if the note can prove an invariant violation, as a vote can. */
       readonly proves?: true;
     }
   /**
-   * `signer` has signed both, and an honest node says one thing only in this slot. `publicKey`, in hexadecimal, is the one that its id is
-   * derived from; empty where signatures are ideal. Believe the signatures, not the teller.
+   * Proof of equivocation: `signer` signed both statements, although a correct node signs only one per slot.
+   * `publicKey` (hexadecimal) is the key from which the signer's id is derived, or empty with idealised
+   * signatures. Readers must verify the signatures instead of trusting the reporting node.
    */
   | {
       readonly type: 'evidence';
@@ -189,24 +211,30 @@ export type TraceBody =
       readonly slot: string;
       readonly statements: readonly [SignedBytes, SignedBytes];
     }
-  /** What `from` said to this node, of what it may say to nobody otherwise: unsigned, so it is this node's word alone. */
+  /**
+   * Claims that `from` sent to this node and that must be the same for every receiver. They are unsigned, so
+   * other nodes cannot verify them.
+   */
   | {
       readonly type: 'told';
       readonly from: NodeId;
-      readonly sayings: readonly (readonly [slot: string, what: string])[];
+      readonly sayings: readonly (readonly [slot: string, value: string])[];
     }
   /**
-   * So many events were left out since the last gap of this run, since there were too many of them to send. `reports` of them
-   * could have proved a broken rule: above 0, no verdict on this run can be complete.
+   * The rate limit dropped `missing` events since this run's previous gap. `reports` of them could have
+   * proved an invariant violation. If that number is above 0, invariant checks of this run are incomplete.
    */
   | { readonly type: 'gap'; readonly missing: number; readonly reports: number };
 
 /**
- * One numbered event of one node. `seq` rises by one with each event that is told of one life of the node (a life is one
- * start of its host). `count` is how many events of this run have happened in this life up to this one, whether they were
- * told or left out (gaps and keyframes are none): what a reader lacks is the highest it has seen, less what it has got.
- * `report` numbers those of a run and life that can prove a broken rule, from 1 on; others have none. `clock` is a Lamport
- * clock; `atMs` is the node's lab clock; `wallMs` is the machine's, in ms since 1970.
+ * A trace event of one node: a `TraceBody` with an envelope.
+ *
+ * - `seq` increases by one with each event emitted in an incarnation (one start of the runtime).
+ * - `count` is the number of events of this run so far in this incarnation, including dropped events but not
+ *   gaps and keyframes. A reader is missing the highest `count` it has seen minus the number of events it has
+ *   received.
+ * - `report` numbers, from 1, the events of a run and incarnation that can prove an invariant violation.
+ * - `clock` is a Lamport clock, `atMs` is the node's cluster time, and `wallMs` is Unix time in ms.
  */
 export type TraceEvent = TraceBody & {
   readonly node: NodeId;

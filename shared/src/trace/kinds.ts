@@ -1,36 +1,40 @@
 import type { TraceBody } from './events.js';
 
 /**
- * `report`: reports of several nodes, held together, can prove by it that a rule was broken. It has an allowance of its own,
- * is numbered for itself, kept, and told again to whoever lacks it. `noise`: may be left out where there is too much of it.
- * `picture`: neither; the screen can't do without, and there is at most so much of it in each batch.
+ * The priority class of a trace event.
+ *
+ * - `report`: can prove an invariant violation when compared with other nodes' reports. Reports have their
+ *   own limit and numbering, are stored, and are resent to readers that lack them.
+ * - `noise`: may be dropped by the rate limit.
+ * - `picture`: needed to draw the screen and never dropped. Each batch holds a bounded number.
  */
 export type EventKind = 'report' | 'picture' | 'noise';
 
-/** What is never left out, and what may be, in one place. */
+/** Returns an event's priority class, which determines whether the event may be dropped. */
 export function kindOf(body: TraceBody): EventKind {
   switch (body.type) {
-    // Who led which reign: at most one leads each.
+    // Checks that each epoch has at most one leader.
     case 'role':
-    // What was committed, as it was applied: equal entries give equal stores.
+    // Checks that equal committed entries produce equal stores.
     case 'applied':
-    // What was delivered, in which order: agreement, integrity, total order.
+    // Checks agreement, integrity and total order of broadcasts.
     case 'delivery':
-    // Where a life begins and ends: within one, nothing goes back. A node's own broken rule ends it, and stands in `crashed`.
+    // These delimit an incarnation, within which no index decreases. A local invariant violation ends the
+    // incarnation and is recorded in `crashed`.
     case 'started':
     case 'stopped':
     case 'crashed':
-    // Who lied, by its own signatures; and what each was told by whom.
+    // Signed evidence of equivocation, and the unsigned claims that each node received.
     case 'evidence':
     case 'told':
       return 'report';
-    // What the protocol itself says can prove one: Raft's votes.
+    // The protocol marks the notes that can prove a violation, such as Raft's votes.
     case 'note':
       return body.proves === true ? 'report' : 'noise';
-    // An index that is applied without its entries, by a snapshot.
+    // An installed snapshot advances the applied index without applying entries.
     case 'snapshot':
       return body.phase === 'installed' ? 'report' : 'picture';
-    // That a verdict can't be complete has to reach whoever gives one.
+    // The checker must learn that reports are missing, because its result is then incomplete.
     case 'gap':
       return body.reports > 0 ? 'report' : 'picture';
     case 'keyframe':
@@ -52,7 +56,10 @@ export function kindOf(body: TraceBody): EventKind {
   }
 }
 
-/** Whether something happened: a keyframe repeats what is known, a gap speaks of others. */
+/**
+ * Returns whether an event increases `count`. Keyframes only repeat known state and gaps only describe other
+ * events, so neither does.
+ */
 export function isHappening(body: TraceBody): boolean {
   return body.type !== 'keyframe' && body.type !== 'gap';
 }

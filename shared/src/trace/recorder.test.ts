@@ -25,7 +25,7 @@ function makeRecorder(options: Partial<RecorderOptions> = {}): Recorder {
   return recorder;
 }
 
-/** All that waits, in the batches that it comes in. */
+/** Flushes the recorder until it is empty and returns the batches. */
 function batches(recorder: Recorder): (readonly TraceEvent[])[] {
   const all: (readonly TraceEvent[])[] = [];
   do all.push(recorder.flush(9));
@@ -38,8 +38,8 @@ const atMost = (events: number) => ({ ...everything, eventsBurst: events, events
 const note: TraceBody = { type: 'note', code: 'a-note', data: {} };
 const role: TraceBody = { type: 'role', role: 'leader', reign: 1, leader: 'n1' };
 
-describe('the trace recorder', () => {
-  it('numbers events from 1 without holes, across flushes', () => {
+describe('TraceRecorder', () => {
+  it('numbers events consecutively from 1 across flushes', () => {
     const recorder = makeRecorder();
     recorder.record('r', 'server', 0, note);
     recorder.record('r', 'server', 1, role);
@@ -50,7 +50,7 @@ describe('the trace recorder', () => {
     expect(recorder.flush(3)).toEqual([]);
   });
 
-  it('tells what is applied after a keyframe after it, since the keyframe tells the digest of before', () => {
+  it('does not merge applied events across a keyframe', () => {
     const recorder = makeRecorder({ limits: { ...everything, piecesMax: 64 } });
     recorder.record('r', 'server', 0, { type: 'applied', first: 1, last: 1, digest: 'd1' });
     const keyframe: TraceBody = {
@@ -67,7 +67,7 @@ describe('the trace recorder', () => {
     expect(told.map((event) => ('digest' in event ? event.digest : event.type))).toEqual(['d1', 'd1', 'd2']);
   });
 
-  it('has room for notes, however many messages went by, and for so many notes and no more', () => {
+  it('rate-limits notes separately from other droppable events', () => {
     const recorder = makeRecorder({ limits: atMost(2) });
     const fired: TraceBody = { type: 'timerFired', timer: 'heartbeat' };
     for (let i = 0; i < 5; i++) recorder.record('r', 'detector', i, fired);
@@ -77,7 +77,7 @@ describe('the trace recorder', () => {
     expect(kept.at(-1)).toMatchObject({ missing: 4 });
   });
 
-  it('stamps each event with who, in which life, where and when', () => {
+  it('stamps each event with its node, incarnation, run, instance and time', () => {
     const recorder = makeRecorder();
     recorder.record('r', 'server', 12, note);
     expect(recorder.flush(20)).toEqual([
@@ -96,7 +96,7 @@ describe('the trace recorder', () => {
     ]);
   });
 
-  it("raises its Lamport clock by one on a send, and beyond the message's on a receipt", () => {
+  it("increments the Lamport clock on a send and advances it past the message's clock on a receive", () => {
     const recorder = makeRecorder();
     expect(recorder.tick()).toBe(1);
     expect(recorder.merge(10)).toBe(11);
@@ -104,13 +104,13 @@ describe('the trace recorder', () => {
     expect(recorder.tick()).toBe(13);
   });
 
-  it('does not let one message exhaust its clock', () => {
+  it('limits how far one message can advance the Lamport clock', () => {
     const recorder = makeRecorder();
     expect(recorder.merge(counterMax)).toBe(jumpMax + 1);
     expect(recorder.tick()).toBe(jumpMax + 2);
   });
 
-  it('gives what is received a later clock than what was sent', () => {
+  it('gives a receive event a higher Lamport clock than the send event', () => {
     const sender = makeRecorder();
     const receiver = makeRecorder();
     receiver.merge(sender.tick());
@@ -120,12 +120,12 @@ describe('the trace recorder', () => {
     expect(clockOf(receiver)).toBeGreaterThan(clockOf(sender));
   });
 
-  it('leaves out noise over its allowance, counts it by run, and tells how much in a gap at the end', () => {
+  it('drops noise over the rate limit and emits one gap per run at the end of the batch', () => {
     const recorder = makeRecorder({ limits: atMost(3) });
     recorder.open('s');
     for (let i = 0; i < 5; i++) recorder.record('r', 'server', i, note);
     recorder.record('s', 'server', 5, note);
-    recorder.record('of no run that began here', 'server', 5, note);
+    recorder.record('a run that was never opened', 'server', 5, note);
     expect(recorder.flush(9)).toMatchObject([
       { type: 'note', run: 'r', count: 1 },
       { type: 'note', run: 'r', count: 2 },
@@ -136,7 +136,7 @@ describe('the trace recorder', () => {
     ]);
   });
 
-  it('allows so much a second of real time, and saves up a burst and no more', () => {
+  it('refills the rate limit in real time, up to the burst size', () => {
     const recorder = makeRecorder({ limits: { ...everything, eventsPerSecond: 10, eventsBurst: 20 } });
     const told = (): number => {
       for (let i = 0; i < 100; i++) recorder.record('r', 'server', i, note);
@@ -152,7 +152,7 @@ describe('the trace recorder', () => {
     expect(told()).toBe(2);
   });
 
-  it('bounds the bytes a second as well', () => {
+  it('also limits bytes per second', () => {
     const long: TraceBody = { type: 'note', code: 'a-note', data: { text: 'x'.repeat(1_000) } };
     const recorder = makeRecorder({ limits: { ...everything, bytesPerSecond: 2_500, bytesBurst: 5_000 } });
     for (let i = 0; i < 100; i++) recorder.record('r', 'server', i, long);
@@ -162,7 +162,7 @@ describe('the trace recorder', () => {
     expect(recorder.flush(9).filter(({ type }) => type === 'note')).toHaveLength(2);
   });
 
-  it('tells every report, numbered and in order, however much noise there is: 100,000 events in one second', () => {
+  it('emits every report, numbered and in order, amid 100,000 noise events in one second', () => {
     const recorder = makeRecorder({ limits: { ...everything, eventsPerSecond: 240, eventsBurst: 240 } });
     const told: TraceEvent[] = [];
     for (let i = 1; i <= 100_000; i++) {
@@ -187,7 +187,7 @@ describe('the trace recorder', () => {
     expect(told.map(({ seq }) => seq)).toEqual(told.map((_, i) => i + 1));
   });
 
-  it('hands on at most so many reports in a batch, and the others in the next ones', () => {
+  it('limits the reports per batch and defers the rest to later batches', () => {
     const recorder = makeRecorder({ reportsPerFlushMax: 4 });
     for (let i = 0; i < 10; i++) {
       recorder.record('r', 'server', i, role);
@@ -198,7 +198,7 @@ describe('the trace recorder', () => {
     expect(recorder.flush(9)).toEqual([]);
   });
 
-  it('tells what was committed in pieces right after each other together, with each digest, as one event', () => {
+  it('merges consecutive applied events into one and keeps every digest', () => {
     const applied = (first: number, last: number): TraceBody => ({
       type: 'applied',
       first,
@@ -243,7 +243,7 @@ describe('the trace recorder', () => {
     ]);
   });
 
-  it('says where more reports were lost than can wait, since no verdict is complete then', () => {
+  it('emits a gap where reports were dropped because the buffer was full', () => {
     const recorder = makeRecorder({ reportsPerFlushMax: 2, reportsWaitingMax: 3 });
     for (let i = 0; i < 5; i++) recorder.record('r', 'server', i, role);
     const first = recorder.flush(9);
@@ -257,7 +257,7 @@ describe('the trace recorder', () => {
     ]);
   });
 
-  it('counts each run for itself, from its own beginning, and a run that goes on counts on', () => {
+  it('counts each run separately and keeps the count when a run is reopened', () => {
     const recorder = makeRecorder();
     recorder.record('r', 'server', 0, role);
     recorder.open('s');
@@ -271,7 +271,7 @@ describe('the trace recorder', () => {
     ]);
   });
 
-  it('tells what was left out before a keyframe in front of it, and counts neither as something that happened', () => {
+  it('emits a pending gap before a keyframe and counts neither as an event', () => {
     const recorder = makeRecorder({ limits: atMost(0) });
     recorder.record('r', 'server', 0, note);
     const nothing = { observation: null, digest: null, timers: {}, pace: 1, paused: false } as const;
@@ -282,7 +282,7 @@ describe('the trace recorder', () => {
     ]);
   });
 
-  it('takes lives, reigns, votes, applications, deliveries, evidence and installed snapshots for reports, traffic for noise', () => {
+  it('classifies each event type as report, picture or noise', () => {
     const kinds = (...types: TraceBody['type'][]): string[] =>
       types.map((type) => kindOf({ type, reports: 0 } as TraceBody));
     expect(

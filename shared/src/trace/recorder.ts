@@ -11,46 +11,57 @@ import { piecesMax, type TraceBody, type TraceEvent } from './events.js';
 import { isHappening, kindOf } from './kinds.js';
 
 /**
- * Reports in one batch; more wait for the next ones. At real time that is five thousand a second: a browser that does nothing
- * else commits less often.
+ * Maximum number of reports in one batch. Further reports wait for later batches. At normal speed this allows
+ * 5,000 per second, more than an otherwise idle browser commits.
  */
 const reportsPerFlushMax = 1_024;
-/** Reports that wait: some seconds of them. What is beyond is lost, and `gap` tells it. */
+/**
+ * Maximum number of buffered reports, a few seconds' worth. Further reports are dropped and counted in a
+ * `gap` event.
+ */
 const reportsWaitingMax = 16_384;
-/** Runs that are counted each for itself, the newest ones; what is of none of them is counted together. */
+/** Number of most recent runs that have their own counters. Events of all other runs share one set. */
 const runsMax = 64;
 const noRun: RunId = '';
 
 export type RecorderOptions = {
   readonly node: NodeId;
-  /** Told apart from the node's earlier lives: rises with each start of its host. */
+  /** The node's incarnation number, which increases each time its runtime starts. */
   readonly life: number;
   readonly wallMs: () => number;
-  /** Real time, for the allowance: it goes on while the lab stands still. */
+  /** Returns real time, which the rate limiter uses because it keeps running while cluster time is paused. */
   readonly nowMs: () => number;
   readonly limits: TraceLimits;
   readonly reportsPerFlushMax?: number;
   readonly reportsWaitingMax?: number;
 };
 
-/** Of one run, in this life. */
+/** Event counters for one run in the current incarnation. */
 export type Tally = { count: number; reports: number; missing: number; reportsMissing: number };
 
-/** Numbers one node's trace events, keeps its Lamport clock, and bounds what a busy node tells the others. */
+/**
+ * Numbers and buffers a node's trace events, maintains its Lamport clock, and rate-limits the events of a
+ * busy node.
+ */
 export class Recorder {
-  /** Up to where it has counted, and for each run: all that an image has of it, once nothing waits. */
+  /**
+   * The sequence counters. Once the buffer is flushed, these and `countersByRun` are all that a checkpoint
+   * must save.
+   */
   readonly numbers = { seq: 0, clock: 0, messages: 0 };
   readonly tallies = new Map<RunId, Tally>();
   readonly #options: RecorderOptions;
   readonly #allowance: Allowance;
-  /** Notes have one of their own: what happened is told however many messages, heartbeats above all, went by meanwhile. */
+  /**
+   * Notes have their own rate limiter, so that message events, especially heartbeats, cannot crowd them out.
+   */
   readonly #noteAllowance: Allowance;
   readonly #tallyOfNoRun = emptyTally();
   readonly #reportsPerFlushMax: number;
   readonly #reportsWaitingMax: number;
   #limits: TraceLimits;
   #reportsWaiting = 0;
-  /** Where in the buffer the last report stands; -1: in none. */
+  /** Index of the last report in the buffer, or -1 if there is none. */
   #lastReportAt = -1;
   #buffer: TraceEvent[] = [];
 
@@ -63,37 +74,43 @@ export class Recorder {
     this.#reportsWaitingMax = options.reportsWaitingMax ?? reportsWaitingMax;
   }
 
-  /** The next number of a message: one row for all runs of this life, so that ids in the trace are never used twice. */
+  /**
+   * Returns the next message number. All runs of an incarnation share the sequence, so message ids in the
+   * trace are unique.
+   */
   nextMessage(): number {
     this.numbers.messages += 1;
     return this.numbers.messages;
   }
 
-  /** Lamport's rule for a local event or a send: the clock rises by one. Answers with the new value. */
+  /** Increments the Lamport clock for a local event or a send, and returns the new value. */
   tick(): number {
     this.numbers.clock = nextCounter(this.numbers.clock);
     return this.numbers.clock;
   }
 
-  /** Lamport's rule for a receipt: beyond both one's own clock and the message's. One message advances it by at most `jumpMax`. */
+  /**
+   * Advances the Lamport clock past both its own value and a received message's. One message advances it by
+   * at most `jumpMax`.
+   */
   merge(remote: number): number {
     this.numbers.clock = nextCounter(this.numbers.clock, Math.min(remote, this.numbers.clock + jumpMax));
     return this.numbers.clock;
   }
 
-  /** Whether something waits for the next flush. */
+  /** Whether any events are buffered for the next flush. */
   get waits(): boolean {
     return this.#buffer.length > 0;
   }
 
-  /** Other limits for what may be left out, from now on. */
+  /** Replaces the rate limits for droppable events. */
   limit(limits: TraceLimits): void {
     this.#limits = limits;
     this.#allowance.limit(limits, this.#options.nowMs());
     this.#noteAllowance.limit(limits, this.#options.nowMs());
   }
 
-  /** A run begins here: from now on its events are counted for themselves. One that goes on counts on. */
+  /** Starts counting a run's events separately. A run that is already open keeps its counters. */
   open(run: RunId): void {
     if (this.tallies.has(run)) return;
     this.tallies.set(run, emptyTally());
@@ -111,7 +128,7 @@ export class Recorder {
         return;
       case 'report':
         if (this.#reportsWaiting < this.#reportsWaitingMax) {
-          // Where some were lost stands where they would have stood.
+          // Put the gap at the position where the dropped reports would have been.
           if (tally.reportsMissing > 0) this.#tellMissing(run, tally, atMs);
           break;
         }
@@ -120,9 +137,9 @@ export class Recorder {
         return;
       case 'picture':
         if (body.type !== 'keyframe') break;
-        // What a keyframe counts must have been told as missing before it.
+        // The keyframe's `count` includes dropped events, so their gap must come first.
         this.#tellMissing(run, tally, atMs);
-        // And it tells a digest: what is applied after it must stand after it.
+        // The keyframe carries a digest, so later `applied` events must not be merged into one before it.
         this.#lastReportAt = -1;
     }
     this.#append(run, instance, atMs, body);
@@ -133,7 +150,10 @@ export class Recorder {
     return allowance.spend(() => roughBytes(body), this.#options.nowMs());
   }
 
-  /** The oldest events that were not flushed yet, gaps after them where some were left out; the rest waits for the next. */
+  /**
+   * Removes and returns the oldest buffered events, followed by gaps for dropped events. Events beyond the
+   * batch limit stay buffered.
+   */
   flush(atMs: number): readonly TraceEvent[] {
     this.#tellMissing(noRun, this.#tallyOfNoRun, atMs);
     for (const [run, tally] of this.tallies) this.#tellMissing(run, tally, atMs);
@@ -149,7 +169,10 @@ export class Recorder {
     return this.tallies.get(run) ?? this.#tallyOfNoRun;
   }
 
-  /** What is applied right after what the last report tells goes with it: in the order of reports, nothing lies between. */
+  /**
+   * Merges an `applied` event into the last report if that report applied the immediately preceding entries.
+   * Returns whether it did.
+   */
   #joined(run: RunId, instance: InstanceName, body: TraceBody & { readonly type: 'applied' }): boolean {
     const before = this.#buffer[this.#lastReportAt];
     if (before?.type !== 'applied' || before.run !== run || before.instance !== instance) return false;
@@ -168,7 +191,7 @@ export class Recorder {
     this.#append(run, '', atMs, { type: 'gap', missing, reports });
   }
 
-  /** The place of the first report that is one too many for a batch. */
+  /** Returns the buffer index of the first report that does not fit into one batch. */
   #endOfBatch(): number {
     if (this.#reportsWaiting <= this.#reportsPerFlushMax) return this.#buffer.length;
     let reports = 0;

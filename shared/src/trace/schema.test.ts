@@ -52,7 +52,7 @@ const observation: Observation = {
 const timers = { election: { setAtMs: 1, dueAtMs: 300 } };
 const message = { message: 'n1:1:1', from: 'n1', info };
 
-/** One event of each kind; a kind that is missing here does not compile. */
+/** One event of each type. A missing type is a compile error. */
 const bodies: { readonly [Type in TraceBody['type']]: Extract<TraceBody, { readonly type: Type }> } = {
   keyframe: { type: 'keyframe', observation, digest: 'd', timers, pace: 1, paused: false },
   started: { type: 'started', recovered: true },
@@ -107,22 +107,22 @@ const bodies: { readonly [Type in TraceBody['type']]: Extract<TraceBody, { reado
 
 const events: readonly TraceEvent[] = Object.values(bodies).map((body) => ({ ...body, ...envelope }));
 
-describe('a trace event of another node', () => {
-  it.each(events)('is taken as it is: $type', (event) => {
+describe('parseTraceEvent', () => {
+  it.each(events)('accepts a valid $type event unchanged', (event) => {
     expect(readEvent(structuredClone(event))).toEqual({ kind: 'event', event });
   });
 
-  it('may hold more than this version knows, which is left out', () => {
+  it('strips unknown fields', () => {
     const event = { ...bodies.gap, ...envelope };
     expect(readEvent({ ...event, more: 'x' })).toEqual({ kind: 'event', event });
   });
 
-  it('may tell of a reign beyond the end of counters, to which a liar has raised it', () => {
+  it('accepts an epoch that a Byzantine node has raised above the counter limit', () => {
     const event = { type: 'role', role: 'follower', reign: counterMax + 1, leader: 'n4', ...envelope };
     expect(readEvent(event)).toEqual({ kind: 'event', event });
   });
 
-  it('of a kind that only newer tabs know is told from a bad one', () => {
+  it('distinguishes an unknown event type from an invalid event', () => {
     expect(readEvent({ type: 'suspected', ...envelope, of: 'n2' })).toEqual({
       kind: 'newer',
       event: { type: 'suspected', ...envelope },
@@ -137,32 +137,32 @@ describe('a trace event of another node', () => {
     ['nothing', null],
     ['text', 'rubbish'],
     ['no type', envelope],
-    ['a type that is no text', { ...envelope, type: 7 }],
-    ['a type out of every object', { ...envelope, type: 'constructor', node: 7 }],
+    ['a type that is not a string', { ...envelope, type: 7 }],
+    ['a type that names an Object.prototype member', { ...envelope, type: 'constructor', node: 7 }],
     ['no envelope', bodies.gap],
-    ['a clock beyond the end of counters', { ...bodies.gap, ...envelope, clock: counterMax + 1 }],
-    ['half a byte', { ...bodies.evidence, ...envelope, publicKey: '00f' }],
+    ['a clock above the counter limit', { ...bodies.gap, ...envelope, clock: counterMax + 1 }],
+    ['an odd number of hex digits', { ...bodies.evidence, ...envelope, publicKey: '00f' }],
     ['three statements', { ...bodies.evidence, ...envelope, statements: [1, 2, 3] }],
-    ['sayings without end', { ...bodies.told, ...envelope, sayings: Array(33).fill(['s', 'w']) }],
+    ['too many claims', { ...bodies.told, ...envelope, sayings: Array(33).fill(['s', 'w']) }],
     ['a negative number', { ...bodies.gap, ...envelope, seq: -1 }],
-    ['a time without end', { ...bodies.gap, ...envelope, atMs: Number.POSITIVE_INFINITY }],
-    ['a time beyond every clock', { ...bodies.gap, ...envelope, wallMs: 2 ** 62 }],
+    ['an infinite time', { ...bodies.gap, ...envelope, atMs: Number.POSITIVE_INFINITY }],
+    ['a time that is too large', { ...bodies.gap, ...envelope, wallMs: 2 ** 62 }],
     [
-      'a quorum beyond every group',
+      'a quorum that is too large',
       { ...bodies.state, ...envelope, observation: { ...observation, slots: { ...slots, quorum: 1e9 } } },
     ],
     ['a state without timers', { ...bodies.state, ...envelope, timers: null }],
     ['a timer without a time', { ...bodies.state, ...envelope, timers: { election: {} } }],
     [
-      'an observation without its reigns',
+      'an observation without log epochs',
       { ...bodies.state, ...envelope, observation: { ...observation, logReigns: undefined } },
     ],
     [
-      'a keyframe whose reigns are none',
+      'a keyframe with malformed log epochs',
       { ...bodies.keyframe, ...envelope, observation: { ...observation, logReigns: [1, 2] } },
     ],
     [
-      'too many reigns',
+      'too many log epochs',
       {
         ...bodies.state,
         ...envelope,
@@ -176,19 +176,19 @@ describe('a trace event of another node', () => {
     ['a note without data', { ...bodies.note, ...envelope, data: null }],
     ['a note with nested data', { ...bodies.note, ...envelope, data: { deep: {} } }],
     ['a note with too much data', { ...bodies.note, ...envelope, data: many(1, 300) }],
-    ['an endless text', { ...bodies.crashed, ...envelope, why: 'x'.repeat(5_000) }],
-    ['an endless name', { ...bodies.timerFired, ...envelope, timer: 'x'.repeat(200) }],
-    ['a message without what it is', { ...bodies.sent, ...envelope, info: null }],
-    ['a pace of zero', { ...bodies.pace, ...envelope, pace: 0 }],
-    ['a loss for no reason', { ...bodies.lost, ...envelope, reason: 'because' }],
-  ])('is bad with %s', (_, value) => {
+    ['a text that is too long', { ...bodies.crashed, ...envelope, why: 'x'.repeat(5_000) }],
+    ['a name that is too long', { ...bodies.timerFired, ...envelope, timer: 'x'.repeat(200) }],
+    ['a message without info', { ...bodies.sent, ...envelope, info: null }],
+    ['a time scale of zero', { ...bodies.pace, ...envelope, pace: 0 }],
+    ['an unknown loss reason', { ...bodies.lost, ...envelope, reason: 'because' }],
+  ])('rejects an event with %s', (_, value) => {
     expect(readEvent(value)).toMatchObject({ kind: 'bad', why: expect.any(String) });
   });
 
-  it('is refused with what is wrong, and without quoting it', () => {
+  it('names the invalid field without quoting its value', () => {
     expect(readEvent({ ...bodies.state, ...envelope, timers: 'secret'.repeat(1_000) })).toEqual({
       kind: 'bad',
-      why: 'state whose timers is wrong',
+      why: 'state has an invalid field: timers',
     });
   });
 });

@@ -22,28 +22,35 @@ import {
   wordsToldMax,
 } from './events.js';
 
-/** Of ids, names, codes and digests. */
+/** Maximum length of ids, names, codes and digests. */
 const nameLengthMax = 128;
-/** Of what is written for people, and of notes that list indices or nodes. */
+/** Maximum length of human-readable text, and of notes that list indices or nodes. */
 const textLengthMax = detailLengthMax;
-/** Fields of a note or a summary, timers, nodes. */
+/** Maximum number of fields in a note or summary, and of timers or nodes in an event. */
 const fieldsMax = 256;
-/** Changes of reign within one log, which a snapshot shortens. */
+/** Maximum number of epoch changes in one log. Snapshots keep the log short. */
 const logReignsMax = 4_096;
-/** As many as any protocol lets vote: a screen draws a piece for each vote that a quorum takes. */
+/**
+ * The largest number of voters that any protocol allows. Bounded because the screen draws one segment per
+ * vote of a quorum.
+ */
 const quorumMax = 16;
 const publicKeyBytesMax = 64;
 
 const name = v.pipe(v.string(), v.maxLength(nameLengthMax));
 const text = v.pipe(v.string(), v.maxLength(textLengthMax));
-/** What somebody has written. */
+/** The text of a user's command. */
 const words = v.pipe(v.string(), v.maxLength(decidedLengthMax));
-/** Ms, on whatever clock. Bounded: far beyond, a step of a diagram's time axis is lost in rounding, and who draws it never ends. */
+/**
+ * A time in ms on any clock. Bounded because, with huge values, the step of a diagram's time axis rounds to
+ * zero and drawing never terminates.
+ */
 const ms = v.pipe(v.number(), v.minValue(-counterMax), v.maxValue(counterMax));
 const pace = v.pipe(v.number(), v.gtValue(0), v.maxValue(1));
 /**
- * Where a protocol bears no lies, one node's claim can raise the reign of all beyond what other counters come to. Nobody adds reigns
- * up, and what the honest tell of them has to be read.
+ * Epochs are not bounded like other counters. In a protocol without Byzantine fault tolerance, one node can
+ * raise every node's epoch past that bound, and the correct nodes' events must still parse. Epochs are never
+ * summed.
  */
 const reign = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const names = v.pipe(v.array(name), v.maxLength(fieldsMax));
@@ -230,18 +237,24 @@ const schemas = {
 
 type DeepReadonly<T> = T extends object ? { readonly [Key in keyof T]: DeepReadonly<T[Key]> } : T;
 type Checked = DeepReadonly<v.InferOutput<(typeof schemas)[TraceBody['type']]>>;
-/** `satisfies` sees where a schema lets through what the union lacks; this is `never` where one refuses what it has. */
+/**
+ * Compile-time check that is `never` if a schema rejects part of `TraceEvent`. The `satisfies` above checks
+ * the opposite direction.
+ */
 type Known = [Exclude<TraceEvent, Checked>] extends [never] ? TraceEvent : never;
 
 const EnvelopeSchema = v.object({ type: name, ...envelope });
 
-/** What somebody else's trace event turned out to be. `newer` is of a kind that this version does not know. */
+/**
+ * The result of parsing another node's trace event. `newer` is an event whose type this version does not
+ * know.
+ */
 export type ReadEvent =
   | { readonly kind: 'event'; readonly event: TraceEvent }
   | { readonly kind: 'newer'; readonly event: v.InferOutput<typeof EnvelopeSchema> }
   | { readonly kind: 'bad'; readonly why: string };
 
-/** Checks a decoded trace event of another node. What it holds besides its kind's fields is left out. */
+/** Validates a decoded trace event from another node and strips unknown fields. */
 export function readEvent(value: unknown): ReadEvent {
   const type = typeof value === 'object' && value !== null && 'type' in value ? value.type : null;
   if (typeof type !== 'string') return { kind: 'bad', why: 'an event without a type' };
@@ -260,9 +273,9 @@ function isKnown(type: string): type is TraceBody['type'] {
 }
 
 function bad(what: string, [issue]: readonly [v.BaseIssue<unknown>, ...v.BaseIssue<unknown>[]]): ReadEvent {
-  // Not valibot's own words: they quote what was received, however long it is.
+  // Valibot's own messages are avoided because they quote the input, however long it is.
   return {
     kind: 'bad',
-    why: `${what} whose ${v.getDotPath(issue)?.slice(0, nameLengthMax) ?? 'form'} is wrong`,
+    why: `${what} has an invalid field: ${v.getDotPath(issue)?.slice(0, nameLengthMax) ?? 'form'}`,
   };
 }

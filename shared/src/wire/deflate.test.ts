@@ -3,13 +3,13 @@ import { deflate, inflate, plainAlwaysMax } from './deflate.js';
 
 const trace = new TextEncoder().encode('{"type":"delivered","node":"n1"}'.repeat(400));
 
-test('what was deflated comes back, and was smaller on its way', () => {
+test('compresses repetitive data and restores it', () => {
   const deflated = deflate(trace);
   expect(deflated.length).toBeLessThan(trace.length / 8);
   expect(inflate(deflated, trace.length)).toEqual(trace);
 });
 
-test('of many pieces, too', () => {
+test('round-trips data that spans several chunks', () => {
   const noise = crypto.getRandomValues(new Uint8Array(30_000));
   const twice = new Uint8Array([...noise, ...noise]);
   const deflated = deflate(twice);
@@ -17,17 +17,17 @@ test('of many pieces, too', () => {
   expect(inflate(deflated, twice.length)).toEqual(twice);
 });
 
-test('nothing is deflated to something, and comes back as nothing', () => {
+test('round-trips empty input', () => {
   expect(inflate(deflate(new Uint8Array()), 0)).toEqual(new Uint8Array());
 });
 
-test('what would grow beyond the bound is refused', () => {
+test('rejects data that would inflate beyond the limit', () => {
   const deflated = deflate(new Uint8Array(10_000_000));
   expect(deflated.length).toBeLessThan(60_000);
   expect(() => inflate(deflated, 1_000_000)).toThrow(expect.objectContaining({ code: 'oversized' }));
 });
 
-test('what becomes another number of bytes than it says is refused, however much it would become', () => {
+test('rejects data whose inflated size differs from its length header', () => {
   for (const length of [3_000, 10_000_000]) {
     const lying = deflate(new Uint8Array(length));
     new DataView(lying.buffer).setUint32(1, 2_000);
@@ -35,14 +35,14 @@ test('what becomes another number of bytes than it says is refused, however much
   }
 });
 
-test('what is no deflated stream, or ends within one, is refused', () => {
+test('rejects an invalid or truncated stream', () => {
   const malformed = expect.objectContaining({ code: 'malformed' });
   for (const bytes of [[], [7, 7, 7, 7], [1], [1, 255, 255, 255, 255]])
     expect(() => inflate(new Uint8Array(bytes), 1_000)).toThrow(malformed);
   expect(() => inflate(deflate(trace).slice(0, 20), trace.length)).toThrow(malformed);
 });
 
-test('what would not get smaller goes as it is, and so does what one packet holds', () => {
+test('leaves small or incompressible data uncompressed', () => {
   const small = trace.slice(0, plainAlwaysMax);
   const noise = crypto.getRandomValues(new Uint8Array(65_536));
   for (const bytes of [small, noise]) {

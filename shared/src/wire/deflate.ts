@@ -1,21 +1,28 @@
 import { deflateSync, Inflate, inflateSync } from 'fflate';
 import { WireError } from './wire-error.js';
 
-/** To deflate fewer bytes is not worth the time. */
+/** Inputs up to this size are not compressed, because the saving is not worth the time. */
 export const plainAlwaysMax = 256;
-/** Of deflated bytes so many are taken at once: they may become a thousand times as many before anybody can stop. */
+/**
+ * Compressed bytes inflated per step. One step can expand a thousandfold before the size limit is checked.
+ */
 const pieceBytes = 4 * 1024;
-/** How many bytes there were, before those that were deflated: to make room for them once costs a third. */
+/**
+ * Size of the header that holds the uncompressed length. Allocating the output once cuts the cost to a third.
+ */
 const lengthBytes = 4;
-/** The fastest, with small tables: what is told repeats itself so much that it becomes an eighth all the same. */
+/** The fastest level, with small tables. Traces are so repetitive that they still shrink to an eighth. */
 const quick = { level: 1, mem: 4 } as const;
 
-/** The first byte says how the others are to be read. */
+/** Values of the first byte, which gives the format of the rest. */
 const plain = 0;
 const deflated = 1;
 const nothing = new Uint8Array();
 
-/** Makes bytes smaller where it can (RFC 1951). `dictionary` has what they are likely to hold; who inflates them needs the same. */
+/**
+ * Compresses bytes (RFC 1951) if that makes them smaller. `dictionary` holds likely content, and `inflate`
+ * needs the same one.
+ */
 export function deflate(bytes: Uint8Array, dictionary = nothing): Uint8Array<ArrayBuffer> {
   const smaller = bytes.length <= plainAlwaysMax ? bytes : deflateSync(bytes, { ...quick, dictionary });
   const isSmaller = smaller.length + lengthBytes < bytes.length;
@@ -28,7 +35,9 @@ export function deflate(bytes: Uint8Array, dictionary = nothing): Uint8Array<Arr
   return marked;
 }
 
-/** What `inflate` reads as well, for whoever reads it right here: these bytes as they are. */
+/**
+ * Wraps bytes in the format that `inflate` reads, without compressing them. For readers in the same process.
+ */
 export function undeflated(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   const marked = new Uint8Array(1 + bytes.length);
   marked[0] = plain;
@@ -36,7 +45,10 @@ export function undeflated(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   return marked;
 }
 
-/** Makes of them again what they were. Throws a `WireError` where `deflate` did not make them, or they are more than `bytesMax`. */
+/**
+ * Decompresses the output of `deflate`. Throws a `WireError` if the input is malformed or the result exceeds
+ * `maxBytes`.
+ */
 export function inflate(bytes: Uint8Array, bytesMax: number, dictionary = nothing): Uint8Array {
   if (bytes[0] === plain) {
     if (bytes.length - 1 > bytesMax) throw tooLong(bytesMax);
@@ -45,14 +57,17 @@ export function inflate(bytes: Uint8Array, bytesMax: number, dictionary = nothin
   if (bytes[0] !== deflated || bytes.length <= 1 + lengthBytes) throw notDeflated();
   const length = new DataView(bytes.buffer, bytes.byteOffset).getUint32(1);
   if (length > bytesMax) throw tooLong(bytesMax);
-  // One more: whoever says too little fills that, too.
+  // The extra byte detects a header that understates the length.
   const inflated = new Uint8Array(length + 1);
   if (fill(inflated, bytes.subarray(1 + lengthBytes), dictionary) === length)
     return inflated.subarray(0, length);
   throw notDeflated();
 }
 
-/** Answers with how many bytes there were: more than have room, where somebody lies. */
+/**
+ * Inflates `body` into a buffer and returns the number of bytes, which differs from the declared length if
+ * the header is wrong.
+ */
 function fill(inflated: Uint8Array, body: Uint8Array, dictionary: Uint8Array): number {
   try {
     if (body.length <= pieceBytes) return inflateSync(body, { out: inflated, dictionary }).length;
@@ -71,7 +86,7 @@ function fill(inflated: Uint8Array, body: Uint8Array, dictionary: Uint8Array): n
 }
 
 function notDeflated(): WireError {
-  return new WireError('malformed', 'bytes that were not deflated, or not all of them');
+  return new WireError('malformed', 'the compressed data is invalid or truncated');
 }
 
 function tooLong(bytesMax: number): WireError {

@@ -20,14 +20,14 @@ const events: readonly TraceEvent[] = Array.from({ length: 20 }, (_, i) => ({
   wallMs: i / 3,
 }));
 
-test('events come back, and take less than without their usual words', () => {
+test('round-trips trace events and compresses them better with the dictionary', () => {
   const encoded = encodeEvents(events);
   expect(decodeEvents(encoded, 1_000_000)).toEqual(events);
   expect(encoded.length).toBeLessThan(0.85 * deflate(encodeValue(events)).length);
   expect(decodeEvents(encodeEvents([]), 10)).toEqual([]);
 });
 
-test('what is no list of events, or a longer one than is borne, is refused', () => {
+test('rejects data that is not a list or exceeds the size limit', () => {
   const malformed = expect.objectContaining({ code: 'malformed' });
   expect(() => decodeEvents(deflate(encodeValue({ a: 1 })), 1_000)).toThrow(malformed);
   expect(() => decodeEvents(deflate(encodeValue(events)), 10)).toThrow(

@@ -21,7 +21,10 @@ const observation = {
   detail: {},
 } as const;
 
-/** What nodes tell most, the commonest last: who deflates events needs not say these words again. */
+/**
+ * Samples of the most frequent trace events, the most frequent last, from which the compression dictionary is
+ * built.
+ */
 const usual = [
   { type: 'role', role: 'candidate', reign: 1, leader: null },
   { type: 'applied', first: 1, last: 1, digest: '' },
@@ -48,22 +51,28 @@ const place = {
   atMs: 0,
   wallMs: 0,
 };
-/** For `deflate`, of whatever holds trace events. */
+/** The `deflate` dictionary for any data that contains trace events. */
 export const eventWords = encodeValue(usual.map((body) => ({ ...body, ...place })));
 
-/** Encodes a node's trace events, and deflates them. */
+/** Encodes and compresses a node's trace events. */
 export function encodeEvents(events: readonly TraceEvent[]): Uint8Array<ArrayBuffer> {
   return deflate(encodeValue(events), eventWords);
 }
 
-/** The same for readers in this very process, where bytes cost less than to deflate them. */
+/**
+ * Encodes trace events without compression, for readers in the same process, where size costs less than
+ * compressing.
+ */
 export function encodeEventsHere(events: readonly TraceEvent[]): Uint8Array<ArrayBuffer> {
   return undeflated(encodeValue(events));
 }
 
-/** Makes of them again a list, whose events are not checked. Throws a `WireError` where they are none, or more than `bytesMax`. */
+/**
+ * Decodes a list of trace events without validating the events. Throws a `WireError` if the data is not a
+ * list or exceeds `maxBytes`.
+ */
 export function decodeEvents(bytes: Uint8Array, bytesMax: number): readonly unknown[] {
   const events = decodeValue(inflate(bytes, bytesMax, eventWords));
   if (Array.isArray(events)) return events;
-  throw new WireError('malformed', 'trace events that are no list');
+  throw new WireError('malformed', 'the trace events are not a list');
 }

@@ -83,8 +83,8 @@ function errorOf(bytes: Uint8Array): WireError | null {
   }
 }
 
-describe('a frame', () => {
-  it('comes back as it was', () => {
+describe('frame encoding', () => {
+  it('round-trips every kind of frame', () => {
     fc.assert(
       fc.property(frames, (frame) => {
         expect(decodeFrame(encodeFrame(frame))).toEqual(frame);
@@ -92,7 +92,7 @@ describe('a frame', () => {
     );
   });
 
-  it('tells what is said between hosts without being decoded', () => {
+  it('identifies runtime-to-runtime frames without decoding them', () => {
     fc.assert(
       fc.property(frames, (frame) => {
         const isBeside = frame.kind === 'statementsWanted' || frame.kind === 'statements';
@@ -101,14 +101,14 @@ describe('a frame', () => {
     );
   });
 
-  it('costs few bytes beside its body', () => {
+  it('adds at most 45 bytes to a message body', () => {
     const run = 'abcdefghijkl';
     expect(encodeFrame({ ...message, run, message: 100_000, clock: 100_000 }).length).toBeLessThanOrEqual(45);
   });
 });
 
-describe('bytes that are no frame', () => {
-  it('give a WireError, or a frame, when cut off or with a bit flipped', () => {
+describe('decoding invalid frames', () => {
+  it('throws only WireError for a truncated frame or a flipped bit', () => {
     fc.assert(
       fc.property(frames, fc.nat(), fc.nat({ max: 7 }), (frame, at, bit) => {
         const bytes = encodeFrame(frame);
@@ -121,7 +121,7 @@ describe('bytes that are no frame', () => {
     );
   });
 
-  it('of another version are told from malformed ones, with what to do', () => {
+  it('reports another frame version as wrong-version and suggests a reload', () => {
     const bytes = encodeFrame(message);
     bytes[0] = frameVersion + 1;
     expect(errorOf(bytes)).toMatchObject({
@@ -130,7 +130,7 @@ describe('bytes that are no frame', () => {
     });
   });
 
-  it('are refused before they are read when too large', () => {
+  it('rejects an oversized frame before decoding it', () => {
     expect(errorOf(new Uint8Array(frameBytesMax + 1))).toMatchObject({ code: 'oversized' });
   });
 
@@ -138,21 +138,21 @@ describe('bytes that are no frame', () => {
     ['no list', { kind: 0 }],
     ['an unknown kind', [9]],
     ['an empty run', [0, '', 'a', 'b', 1, 1, 1, null]],
-    ['an endless name', [0, 'x'.repeat(65), 'a', 'b', 1, 1, 1, null]],
+    ['a name that is too long', [0, 'x'.repeat(65), 'a', 'b', 1, 1, 1, null]],
     ['a missing field', [0, 'r', 'a', 'b', 1, 1]],
     ['a negative number', [0, 'r', 'a', 'b', -1, 1, 1, null]],
     ['a fraction', [0, 'r', 'a', 'b', 0.5, 1, 1, null]],
-    ['a number that is not exact', [0, 'r', 'a', 'b', 2 ** 60, 1, 1, null]],
-    ['a message beyond the end of counters', [0, 'r', 'a', 'b', counterMax + 1, 1, 1, null]],
-    ['a life beyond it', [0, 'r', 'a', 'b', 1, counterMax + 1, 1, null]],
-    ['a clock beyond it', [0, 'r', 'a', 'b', 1, 1, Number.MAX_SAFE_INTEGER, null]],
-    ['a transfer beyond it', [1, 'r', 'a', counterMax + 1, 0, 1, new Uint8Array(1), null]],
-    ['an offset beyond it', [1, 'r', 'a', 1, counterMax + 1, 1, new Uint8Array(1), null]],
-    ['a total beyond it', [1, 'r', 'a', 1, 0, counterMax + 1, new Uint8Array(1), null]],
-    ['what was received beyond it', [2, 'r', 'a', 1, counterMax + 1, true]],
+    ['an unsafe integer', [0, 'r', 'a', 'b', 2 ** 60, 1, 1, null]],
+    ['a message number above the counter limit', [0, 'r', 'a', 'b', counterMax + 1, 1, 1, null]],
+    ['an incarnation above the counter limit', [0, 'r', 'a', 'b', 1, counterMax + 1, 1, null]],
+    ['a clock above the counter limit', [0, 'r', 'a', 'b', 1, 1, Number.MAX_SAFE_INTEGER, null]],
+    ['a transfer number above the counter limit', [1, 'r', 'a', counterMax + 1, 0, 1, new Uint8Array(1), null]],
+    ['an offset above the counter limit', [1, 'r', 'a', 1, counterMax + 1, 1, new Uint8Array(1), null]],
+    ['a total above the counter limit', [1, 'r', 'a', 1, 0, counterMax + 1, new Uint8Array(1), null]],
+    ['a received count above the counter limit', [2, 'r', 'a', 1, counterMax + 1, true]],
     ['data that is text', [1, 'r', 'a', 1, 0, 1, 'data', null]],
     ['an ok that is a number', [2, 'r', 'a', 1, 0, 1]],
-  ])('are malformed: %s', (_, fields) => {
+  ])('rejects a frame as malformed: %s', (_, fields) => {
     const bytes = new Uint8Array([frameVersion, ...encodeValue(fields)]);
     expect(errorOf(bytes)).toMatchObject({ code: 'malformed' });
   });

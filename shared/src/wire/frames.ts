@@ -3,24 +3,35 @@ import { decodeValue, encodeValueAfter } from './value.js';
 import { WireError } from './wire-error.js';
 
 /**
- * The version of the lab's frames: their first byte. Nodes that would apply one entry differently must not share a run: since 2 replicas
- * judge paths by their bytes alone, since 3 a session is its opener's, since 4 no name in the log has
- * half a character, since 5 only its owner can write a client's entry below a reserved path, since 6 a leader announces its speed.
+ * The version of data-plane frames, sent as their first byte. Nodes that would apply an entry differently
+ * must not share a run, so such changes increase it:
+ *
+ * - 2: replicas validate paths by their bytes alone.
+ * - 3: a session belongs to the node that opened it.
+ * - 4: names in the log contain no lone surrogates.
+ * - 5: only its owner can write a client's entry under a reserved path.
+ * - 6: a leader announces its speed.
  */
 export const frameVersion = 6;
-/** Above any message a protocol may make (1 MiB of entries), below what a link carries as one frame. */
+/**
+ * Maximum frame size: above the largest protocol message (1 MiB of entries) and below the frame limit of a
+ * link.
+ */
 export const frameBytesMax = 2 * 1024 * 1024;
-/** Ids of runs and names of instances. */
+/** Maximum length of run ids and instance names. */
 const nameLengthMax = 64;
 
-/** What nodes of one run send each other. `to` and `from` are instances; run and instance are in every frame. */
+/**
+ * A data-plane frame exchanged by the nodes of a run. Every frame carries its run id. `to` and `from` are
+ * instance names.
+ */
 export type Frame =
   | {
       readonly kind: 'message';
       readonly run: RunId;
       readonly from: InstanceName;
       readonly to: InstanceName;
-      /** The sender's running number of messages in its present life. */
+      /** The sender's message sequence number in its current incarnation. */
       readonly message: number;
       readonly life: number;
       /** The sender's Lamport clock. */
@@ -35,7 +46,7 @@ export type Frame =
       readonly offset: number;
       readonly total: number;
       readonly data: Uint8Array;
-      /** The protocol's message, in the first chunk; null in the others. */
+      /** The protocol's message in the first chunk, and null in the others. */
       readonly announcement: unknown;
     }
   | {
@@ -46,13 +57,13 @@ export type Frame =
       readonly received: number;
       readonly ok: boolean;
     }
-  /** Host to host: what does the receiver hold that these signed in these slots? */
+  /** Between runtimes: requests the signed statements that the receiver holds for these signers and slots. */
   | {
       readonly kind: 'statementsWanted';
       readonly run: RunId;
       readonly slots: readonly (readonly [signer: NodeId, slot: string])[];
     }
-  /** The answer: the bytes that were signed, with their signatures. */
+  /** The reply to `statementsWanted`: the signed bytes with their signatures. */
   | {
       readonly kind: 'statements';
       readonly run: RunId;
@@ -62,17 +73,20 @@ export type Frame =
 const kinds = { message: 0, snapshotChunk: 1, snapshotAck: 2, statementsWanted: 3, statements: 4 } as const;
 
 /**
- * Whether an encoded frame is one host's word to another, of which no Process hears; without decoding it. After the version stands the
- * array's head, of one byte, then the kind.
+ * Returns whether an encoded frame is handled by the runtime itself and never reaches a `Process`. Does not
+ * decode the frame: its kind is the third byte, after the version and the one-byte array header.
  */
 export function isBetweenHosts(frame: Uint8Array): boolean {
   return (frame[2] ?? 0) >= kinds.statementsWanted;
 }
 
-/** Slots asked for, or statements told, in one frame. */
+/** Maximum number of slots requested, or statements returned, in one frame. */
 export const statementsPerFrameMax = 4;
 
-/** A frame as bytes: the version, then its fields as an array, which is smaller and faster than a map. */
+/**
+ * Encodes a frame as the version byte followed by an array of its fields, which is smaller and faster than a
+ * map.
+ */
 export function encodeFrame(frame: Frame): Uint8Array {
   return encodeValueAfter(frameVersion, fieldsOf(frame));
 }
@@ -98,7 +112,7 @@ function fieldsOf(frame: Frame): readonly unknown[] {
   }
 }
 
-/** Reads what `encodeFrame` made. The body is not checked: each protocol does. Throws `WireError`. */
+/** Decodes a frame, or throws a `WireError`. The message body is left for the protocol to validate. */
 export function decodeFrame(bytes: Uint8Array): Frame {
   if (bytes.length > frameBytesMax) {
     throw new WireError(
@@ -109,7 +123,7 @@ export function decodeFrame(bytes: Uint8Array): Frame {
   if (bytes[0] !== frameVersion) {
     throw new WireError(
       'wrong-version',
-      `frame version ${bytes[0]}; this node speaks ${frameVersion}: reload the tab`,
+      `frame version ${bytes[0]}; this node uses ${frameVersion}: reload the tab`,
     );
   }
   const fields = decodeValue(bytes.subarray(1));
@@ -156,7 +170,7 @@ export function decodeFrame(bytes: Uint8Array): Frame {
 }
 
 function malformed(field: string): WireError {
-  return new WireError('malformed', `a frame whose ${field} is not what its kind has`);
+  return new WireError('malformed', `malformed frame: invalid ${field}`);
 }
 
 function name(value: unknown): string {

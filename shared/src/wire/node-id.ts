@@ -4,12 +4,15 @@ import type { NodeId } from '../core/index.js';
 const alphabet = 'abcdefghijklmnopqrstuvwxyz234567';
 const hashBytes = 16;
 
-/** The node of a public key: the first 128 bits of its SHA-256 in lower-case base32, 26 characters. */
+/**
+ * Derives a node id from a public key: the first 128 bits of its SHA-256 hash in lower-case base32 (26
+ * characters).
+ */
 export function nodeIdOf(publicKey: Uint8Array): NodeId {
   return base32(sha256(publicKey).subarray(0, hashBytes));
 }
 
-/** RFC 4648 base32 without padding, in lower case. */
+/** Encodes bytes as lower-case RFC 4648 base32 without padding. */
 export function base32(bytes: Uint8Array): string {
   let text = '';
   let bits = 0;

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { previewOf } from './preview.js';
 import { encodeValue } from './value.js';
 
-test('a preview is the value, or its beginning with a sign that there is more', () => {
+test('previews a payload in full, or truncated with an ellipsis', () => {
   expect(previewOf(encodeValue('pizza'), 5)).toBe('pizza');
   expect(previewOf(encodeValue('pizzas'), 5)).toBe('pizz…');
   expect(previewOf(encodeValue({ a: 1 }), 64)).toBe('{"a":1}');
   expect(previewOf(encodeValue([new Uint8Array(9)]), 64)).toBe('["9 bytes"]');
-  // The face takes two places, and would be cut in half.
+  // The emoji is a surrogate pair, which truncation must not split.
   expect(previewOf(encodeValue('abc😀de'), 5)).toBe('abc…');
 });

@@ -2,25 +2,30 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { decodeValue } from './value.js';
 import { WireError } from './wire-error.js';
 
-/** A payload's value as text, cut to so many characters. It is whatever its user gave; in the room it is one encoded value. */
+/** Renders a user's payload, normally one encoded value, as text of at most `maxLength` characters. */
 export function previewOf(payload: Uint8Array, charactersMax: number): string {
   const value = readPayload(payload, charactersMax);
   return shortened((typeof value === 'string' ? value : JSON.stringify(value, shown)) ?? '', charactersMax);
 }
 
-/** A text cut to so many characters, its end marked where something is missing. */
+/** Truncates text to `maxLength` characters, ending it with an ellipsis if anything was removed. */
 export function shortened(text: string, charactersMax: number): string {
   if (text.length <= charactersMax) return text;
-  // No half of a character that takes two places.
+  // Do not split a surrogate pair.
   return `${text.slice(0, charactersMax - 1).replace(/[\uD800-\uDBFF]$/, '')}…`;
 }
 
-/** Binary data as so many bytes: written out it would be a dozen times as long as it is. */
+/**
+ * JSON replacer that shows binary data as its length. Written out, it would be about twelve times its size.
+ */
 function shown(_key: string, field: unknown): unknown {
   return field instanceof Uint8Array ? `${field.length} bytes` : field;
 }
 
-/** The value that a payload encodes; of one that encodes none, as only a liar's does, how its bytes begin, as so many digits. */
+/**
+ * Decodes a payload. If it is not a valid value, which only a Byzantine node sends, returns its first
+ * `maxDigits` hex digits.
+ */
 export function readPayload(payload: Uint8Array, digitsMax: number): unknown {
   try {
     return decodeValue(payload);

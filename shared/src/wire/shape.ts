@@ -1,34 +1,47 @@
 import { WireError } from './wire-error.js';
 
 /**
- * Bounds on one value. They stop what no honest sender makes; what a reader allocates is bounded by the bytes themselves,
- * since `checkShape` has seen every announced item before anything is built.
+ * Size limits for one encoded value, which no correct sender exceeds. A reader's allocations are bounded by
+ * the input size anyway, because `checkShape` verifies that every declared item is present before decoding.
  */
 export const valueLimits = {
-  /** A command's value is a fraction of it; an explanation or a snapshot's path far less. */
+  /**
+   * Several times the size of a command's value, and far more than an explanation or a path in a snapshot.
+   */
   stringBytesMax: 256 * 1024,
-  /** A batch of a protocol's entries, or a snapshot's part. */
+  /** Fits a batch of log entries or one part of a snapshot. */
   binaryBytesMax: 4 * 1024 * 1024,
-  /** Items of an array or of a map: more than any message or any group in a snapshot has. */
+  /**
+   * Maximum number of items in an array or map. More than any message, or any group in a snapshot, contains.
+   */
   itemsMax: 65_536,
-  /** A value of a user (32) in a command, in an entry, in a message, in a frame; well below what recursion bears. */
+  /**
+   * Fits a user's value (depth 32) nested in a command, entry, message and frame, and is far below the
+   * recursion limit.
+   */
   depthMax: 64,
 } as const;
 
-/** What one string, one piece of binary data and one list may have. */
+/** Maximum sizes of a single string, binary value and list. */
 export type SizeLimits = { readonly [Limit in 'stringBytesMax' | 'binaryBytesMax' | 'itemsMax']: number };
 
-/** For each level still open, how many items it lacks, and whether it is a map, where every other item is a key. */
+/**
+ * For each open nesting level: the number of items still expected, and whether it is a map, where every other
+ * item is a key.
+ */
 const lacking = new Int32Array(valueLimits.depthMax + 1);
 const isMap = new Uint8Array(valueLimits.depthMax + 1);
 
 const wide = { u8: 1, u16: 2, u32: 4 } as const;
 
 /**
- * Walks over bytes that claim to be one MessagePack value, without building anything. Throws `WireError` unless every
- * announced string, array and map is there whole, within the limits, and nothing follows; extension types are refused.
- * A decoder alone would allocate what five bytes merely announce, once for each level of nesting. And it would read on behind a
- * character that is cut short, and remember a key so: two nodes could make different values of the same bytes.
+ * Checks that the bytes are exactly one MessagePack value, without decoding it. Throws a `WireError` if a
+ * declared string, array or map is incomplete or over the limits, if bytes follow the value, or if an
+ * extension type is used.
+ *
+ * The decoder alone is unsafe. It allocates whatever a five-byte header declares, once per nesting level. It
+ * also reads past a truncated character and caches the resulting key, so two nodes could decode the same
+ * bytes differently.
  */
 export function checkShape(bytes: Uint8Array, limits: SizeLimits = valueLimits): void {
   const walk = new Walk(bytes, limits);
@@ -44,7 +57,7 @@ export function checkShape(bytes: Uint8Array, limits: SizeLimits = valueLimits):
     }
     lacking[depth] = left - 1;
     const tag = walk.tag();
-    if (isMap[depth] === 1 && left % 2 === 0 && !isString(tag)) throw malformed('a key that is no string');
+    if (isMap[depth] === 1 && left % 2 === 0 && !isString(tag)) throw malformed('a key that is not a string');
     const items = walk.pass(tag);
     if (items === scalar) continue;
     if (depth === valueLimits.depthMax) throw tooLarge('nesting', depth + 1, valueLimits.depthMax);
@@ -54,7 +67,7 @@ export function checkShape(bytes: Uint8Array, limits: SizeLimits = valueLimits):
   }
 }
 
-/** What `pass` answers for a value that holds no others. */
+/** Returned by `skipValue` for a value that is not an array or map. */
 const scalar = -1;
 
 function isString(tag: number): boolean {
@@ -65,7 +78,7 @@ function isMapTag(tag: number): boolean {
   return tag <= 0x8f || tag === 0xde || tag === 0xdf;
 }
 
-const brokenText = 'text that is no UTF-8';
+const brokenText = 'text that is not valid UTF-8';
 
 class Walk {
   readonly #bytes: Uint8Array;
@@ -79,12 +92,15 @@ class Walk {
 
   tag(): number {
     const tag = this.#bytes[this.#at];
-    if (tag === undefined) throw malformed('an end before its end');
+    if (tag === undefined) throw malformed('an unexpected end');
     this.#at += 1;
     return tag;
   }
 
-  /** Passes over the value that `tag` begins. Answers how many items follow, or `scalar`. */
+  /**
+   * Skips the value or container header that starts with `tag`. Returns the number of items that follow, or
+   * `scalar`.
+   */
   pass(tag: number): number {
     if (tag <= 0x7f || tag >= 0xe0 || tag === 0xc0 || tag === 0xc2 || tag === 0xc3) return scalar;
     if (tag <= 0x8f) return tag & 0x0f;
@@ -124,12 +140,12 @@ class Walk {
       case 0xdf:
         return this.#items(this.#length(wide.u32));
       default:
-        throw malformed(`type 0x${tag.toString(16)}, which is not used here`);
+        throw malformed(`the unsupported type 0x${tag.toString(16)}`);
     }
   }
 
   end(): void {
-    if (this.#at !== this.#bytes.length) throw malformed('more after its end');
+    if (this.#at !== this.#bytes.length) throw malformed('trailing bytes');
   }
 
   #length(width: number): number {
@@ -144,7 +160,10 @@ class Walk {
     return this.#text(length);
   }
 
-  /** Every character must end within the text. Half a surrogate pair may stand in it: encoders write one so. */
+  /**
+   * Skips a string and checks that its last character is complete. Lone surrogates are allowed, because
+   * encoders write them.
+   */
   #text(length: number): number {
     let at = this.#at;
     this.#skip(length);
@@ -173,13 +192,13 @@ class Walk {
 
   #skip(length: number): number {
     this.#at += length;
-    if (this.#at > this.#bytes.length) throw malformed('an end before its end');
+    if (this.#at > this.#bytes.length) throw malformed('an unexpected end');
     return scalar;
   }
 }
 
 function malformed(what: string): WireError {
-  return new WireError('malformed', `not a value of this codec: it has ${what}`);
+  return new WireError('malformed', `invalid encoded value: it has ${what}`);
 }
 
 function tooLarge(what: string, size: number, sizeMax: number): WireError {

@@ -3,22 +3,34 @@ import * as v from 'valibot';
 import { counterMax } from '../core/index.js';
 
 /**
- * What a tab and the signaling server say to each other, written once: both sides derive their types from these schemas
- * and check what arrives with them. Every event of a tab but `relay` is answered through its acknowledgement callback.
+ * The protocol between a tab and the signaling server. Both sides derive their types from these schemas and
+ * validate incoming messages with them. Every event from a tab except `relay` is answered through its
+ * acknowledgement callback.
  */
 
-/** Sent in the handshake as `auth: { version }`; a server of another version refuses the connection. */
+/**
+ * The signaling protocol version, sent in the handshake as `auth: { version }`. A server with another version
+ * refuses the connection.
+ */
 export const signalingVersion = 1;
 
-/** Bounds that both sides know. Sizes are bytes of UTF-8, names are counted in code points. */
+/**
+ * Limits shared by tabs and the signaling server. Sizes are in UTF-8 bytes, and name lengths are in code
+ * points.
+ */
 export const signalingLimits = {
-  /** A whole socket.io packet, above which the server drops the connection. */
+  /** Maximum size of a socket.io packet. The server drops a connection that exceeds it. */
   packetBytesMax: 64 * 1024,
-  /** The `data` of one signal, serialised: leaves room for the envelope. A session description is about 3 KiB. */
+  /**
+   * Maximum size of a signal's serialised `data`, leaving space for the envelope. A session description is
+   * about 3 KiB.
+   */
   signalBytesMax: 48 * 1024,
-  /** SDP and candidates are flat: deeper nesting can only be an attack on whoever walks it. */
+  /**
+   * SDP and ICE candidates are flat, so deeper nesting can only be an attack on code that traverses the data.
+   */
   signalDepthMax: 16,
-  /** One packet of the relay: 16 KiB of frames, and their seal. */
+  /** Maximum size of a relayed packet: 16 KiB of frames plus encryption overhead. */
   relayPacketBytesMax: 17 * 1024,
   nameCodePointsMax: 32,
   membersMax: 256,
@@ -32,51 +44,56 @@ function isJson(value: unknown, depthLeft: number): value is Json {
   if (typeof value === 'number') return Number.isFinite(value);
   if (typeof value !== 'object' || depthLeft === 0) return false;
   if (Array.isArray(value)) return value.every((item) => isJson(item, depthLeft - 1));
-  // socket.io turns attachments into buffers; only plain objects come out of JSON.
+  // socket.io turns attachments into buffers, whereas JSON yields only plain objects.
   if (Object.getPrototypeOf(value) !== Object.prototype) return false;
   return Object.values(value).every((item) => isJson(item, depthLeft - 1));
 }
 
 const SerialisedSignalSchema = v.pipe(v.string(), v.maxBytes(signalingLimits.signalBytesMax));
 
-// The messages are ours throughout: valibot's own would quote what was received, and session descriptions are not for logs.
+// All error messages are custom: valibot's would quote the input, and session descriptions must not reach
+// logs.
 const text = () => v.string('must be text');
 const flag = () => v.boolean('must be true or false');
 const fields = <const Entries extends v.ObjectEntries>(entries: Entries) =>
   v.object(entries, `must have the fields ${Object.keys(entries).join(', ')}`);
 
-/** 16 to 64 lower-case letters and digits: derived from the tab's public key. */
+/** A node id: 16 to 64 lower-case letters and digits, derived from the tab's public key. */
 export const NodeIdSchema = v.pipe(
   text(),
   v.regex(/^[a-z0-9]{16,64}$/, 'must be 16 to 64 lower-case letters and digits'),
 );
 
-// Line breaks and direction overrides would let one name rewrite the list that it stands in.
+// Line breaks and direction overrides would let a name disrupt the list in which it is displayed.
 const invisible = /[\p{Cc}\p{Cs}\u2028\u2029\u202A-\u202E\u2066-\u2069]/u;
 
-// Characters that draw nothing on their own: spaces, zero-width characters, fillers, combining marks and blank glyphs.
+// Characters that are invisible on their own: spaces, zero-width characters, fillers, combining marks and
+// blank glyphs.
 const leadingBlanks = /^(?:[\p{Z}\p{Cf}\p{M}\p{Default_Ignorable_Code_Point}]|\u2800|\uFFFC|\u{1D159})+/u;
 
-/** The name a person types: trimmed and in Unicode's composed form on the way out. */
+/** A display name typed by a user. Parsing trims it and normalises it to NFC. */
 export const NameSchema = v.pipe(
   text(),
-  v.maxLength(16 * signalingLimits.nameCodePointsMax, 'is too long: take at most 32 characters'),
+  v.maxLength(16 * signalingLimits.nameCodePointsMax, 'is too long: use at most 32 characters'),
   v.normalize('NFC'),
   v.trim(),
   v.minLength(1, 'is empty: type 1 to 32 characters'),
-  v.maxCodePoints(signalingLimits.nameCodePointsMax, 'is too long: take at most 32 characters'),
-  v.check((name) => !invisible.test(name), 'has control characters: take letters, digits, signs and spaces'),
+  v.maxCodePoints(signalingLimits.nameCodePointsMax, 'is too long: use at most 32 characters'),
+  v.check((name) => !invisible.test(name), 'has control characters: use letters, digits, symbols and spaces'),
   v.transform((name) => name.replace(leadingBlanks, '')),
   v.minLength(1, 'has no visible characters: use letters, digits or symbols'),
 );
 
-/** A room's code, like `maple-otter-42`. */
+/** A room code, such as `maple-otter-42`. */
 export const RoomCodeSchema = v.pipe(
   text(),
   v.regex(/^[a-z]{3,8}-[a-z]{3,8}-[1-9][0-9]$/, 'looks like maple-otter-42: two words and a number'),
 );
 
-/** What a person may have typed or said ("Maple otter 42") as a code; the result still has to pass RoomCodeSchema. */
+/**
+ * Converts user input such as "Maple otter 42" to room code format. The result must still be validated with
+ * `RoomCodeSchema`.
+ */
 export function normaliseRoomCode(typed: string): string {
   return typed
     .trim()
@@ -91,7 +108,7 @@ const iceUrl = v.pipe(
   v.regex(/^(stuns?|turns?):\S+$/, 'must begin with stun:, stuns:, turn: or turns:'),
 );
 
-/** One entry of RTCConfiguration.iceServers; credentials pass through untouched. */
+/** One entry of `RTCConfiguration.iceServers`. Credentials are passed through unchanged. */
 export const IceServerSchema = v.pipe(
   v.strictObject(
     {
@@ -108,16 +125,19 @@ export const IceServerSchema = v.pipe(
     ({ urls, username, credential }) =>
       ![urls].flat().some((url) => url.startsWith('turn')) ||
       (username !== undefined && credential !== undefined),
-    'has a TURN address, which needs username and credential: browsers refuse it without',
+    'has a TURN address, which needs username and credential: browsers reject it otherwise',
   ),
 );
 
 export const IceServersSchema = v.pipe(
   v.array(IceServerSchema, 'must be a list of ICE servers'),
-  v.maxLength(signalingLimits.iceServersMax, 'has too many ICE servers: take at most 16'),
+  v.maxLength(signalingLimits.iceServersMax, 'has too many ICE servers: use at most 16'),
 );
 
-/** The codes of every refusal. Callers switch on them; the message beside tells people what to do. */
+/**
+ * The error codes of the signaling server. Callers switch on the code, and the accompanying message is for
+ * users.
+ */
 export const refusalCodes = [
   'bad-message',
   'bad-name',
@@ -139,30 +159,34 @@ export const refusalCodes = [
 export const RefusalSchema = v.object({
   code: v.picklist(refusalCodes),
   message: v.pipe(v.string(), v.maxLength(500)),
-  /** How long to wait before it can succeed, where the server knows. */
+  /** How long to wait before retrying, if the server knows. */
   retryAfterMs: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(0))),
 });
 
 const refused = v.object({ ok: v.literal(false), error: RefusalSchema });
 
 /**
- * That the node's own key is at hand on this very connection. Who sat down with one is sent away by nobody without one: ids are no secret, and
- * whoever takes a seat ends the connection that had it.
+ * Proves that a connection holds the node's private key. A member that joined with a proof can only be
+ * replaced by a connection that also has one. This matters because node ids are public, and joining under an
+ * id closes its previous connection.
  */
 export const SeatProofSchema = fields({
-  /** Ed25519, in hexadecimal; the node's id follows from it. */
+  /** The Ed25519 public key in hexadecimal, from which the node id is derived. */
   publicKey: v.pipe(text(), v.regex(/^[0-9a-f]{64}$/, 'must be 32 bytes in hexadecimal')),
-  /** Of `seatStatement`. */
+  /** The signature over `membershipStatement`. */
   signature: v.pipe(text(), v.regex(/^[0-9a-f]{128}$/, 'must be 64 bytes in hexadecimal')),
 });
 export type SeatProof = v.InferOutput<typeof SeatProofSchema>;
 
-/** What a seat's proof signs: `connection` is the id that the server gave to this connection, and to no other. */
+/**
+ * Returns the bytes that a membership proof signs. `connection` is the unique id that the server assigned to
+ * the connection.
+ */
 export function seatStatement(connection: string): Uint8Array {
   return utf8ToBytes(`quorate seat ${connection}`);
 }
 
-/** `open`: create a room and be its first member. */
+/** The `open` request, which creates a room with the sender as its first member. */
 export const OpenRequestSchema = fields({
   name: NameSchema,
   nodeId: NodeIdSchema,
@@ -170,8 +194,9 @@ export const OpenRequestSchema = fields({
 });
 
 /**
- * `join`: become a member. `watch` says that this page looks on and is no node. `known` says "I am a member of this room
- * already and have its document on disk": a server that came back empty then makes the room anew under its code.
+ * The `join` request, which makes the sender a member of a room. `watch` marks a spectator that runs no node.
+ * `known` means that the sender was already a member and has the room document on disk, in which case a
+ * server that has lost the room recreates it under the same code.
  */
 export const JoinRequestSchema = fields({
   code: RoomCodeSchema,
@@ -197,19 +222,21 @@ const signalData = v.pipe(
   ),
 );
 
-/** `signal`: pass a session description or candidate to another member of the same room. */
+/**
+ * The `signal` request, which forwards a session description or ICE candidate to another member of the room.
+ */
 export const SignalRequestSchema = fields({ to: NodeIdSchema, generation, data: signalData });
 
-/** `leave`: stop being a member, by one's own wish. */
+/** The `leave` request, which ends the sender's membership. */
 export const LeaveRequestSchema = v.object({}, 'must be an object');
 
-/** `ping`: learn at once whether this connection still works. */
+/** The `ping` request, which checks immediately whether the connection still works. */
 export const PingRequestSchema = LeaveRequestSchema;
 
-/** Whether the server passes on `relay` packets. One from before the relay does not say. */
+/** Whether the server forwards `relay` packets. Servers that predate the relay omit the field. */
 const hasRelay = v.optional(v.boolean(), false);
 
-/** The answer to `open` and `join`: all members in the order of joining, oneself included. */
+/** The response to `open` and `join`. Lists all members in join order, including the requester. */
 export const RoomAnswerSchema = v.variant('ok', [
   v.object({
     ok: v.literal(true),
@@ -221,33 +248,36 @@ export const RoomAnswerSchema = v.variant('ok', [
   refused,
 ]);
 
-/** The answer to `signal`, `leave` and `ping`. */
+/** The response to `signal`, `leave` and `ping`. */
 export const DoneAnswerSchema = v.variant('ok', [v.object({ ok: v.literal(true) }), refused]);
 
-/** Server to member: a signal from another; the server stamps `from`. */
+/** A signal that the server forwards from another member. The server sets `from`. */
 export const SignalEventSchema = fields({ from: NodeIdSchema, generation, data: signalData });
 
-/** Server to member: somebody came, or came back on a new connection under the same node id. */
+/** Sent by the server when a member joins, or reconnects under the same node id. */
 export const MemberJoinedSchema = MemberSchema;
 
-/** Server to member: somebody pressed Leave, or lost the connection to this server (the mesh may still hold). */
+/** Sent by the server when a member leaves or loses its server connection. Its mesh links may still be up. */
 export const MemberLeftSchema = fields({
   nodeId: NodeIdSchema,
   reason: v.picklist(['left', 'disconnected']),
 });
 
-/** Server to member: a newer connection has taken over this node id, and this one is being closed. */
+/** Sent by the server before it closes a connection whose node id a newer connection has taken over. */
 export const ReplacedSchema = v.object({});
 
-/** Server to whoever sent an event without an acknowledgement callback that had to be refused. */
+/** Sent by the server when it refuses an event that has no acknowledgement callback. */
 export const RefusedEventSchema = RefusalSchema;
 
-/** `GET /config.json`: what a page needs to know of a server before it connects. */
+/** The response to `GET /config.json`, which a page reads before it connects to the server. */
 export const ServerConfigSchema = v.object({
-  /** Its `signalingVersion`. */
+  /** The server's `signalingVersion`. */
   version: v.number(),
   relay: hasRelay,
-  /** URLs of the server for other machines, best first. Sent only to a browser on the server's machine. */
+  /**
+   * URLs at which other machines can reach the server, best first. Sent only to a browser on the server's
+   * machine.
+   */
   lanAddresses: v.array(v.pipe(v.string(), v.url())),
 });
 
@@ -266,7 +296,7 @@ export type SignalEvent = v.InferOutput<typeof SignalEventSchema>;
 export type MemberLeft = v.InferOutput<typeof MemberLeftSchema>;
 export type ServerConfig = v.InferOutput<typeof ServerConfigSchema>;
 
-/** The events of a tab, as socket.io types them. */
+/** The socket.io event map for events that a tab sends to the signaling server. */
 export type ClientToServerEvents = {
   open: (request: OpenRequest, answer: (answer: RoomAnswer) => void) => void;
   join: (request: JoinRequest, answer: (answer: RoomAnswer) => void) => void;
@@ -274,26 +304,33 @@ export type ClientToServerEvents = {
   leave: (request: LeaveRequest, answer: (answer: DoneAnswer) => void) => void;
   ping: (request: Record<string, never>, answer: (answer: DoneAnswer) => void) => void;
   /**
-   * Opaque bytes for another member of the room, without an answer. The server is like a router: it keeps one sender's order, never
-   * repeats a packet, and silently drops what it can't deliver or what is over a bound.
+   * Sends opaque bytes to another member of the room, without acknowledgement. The server preserves each
+   * sender's order, never duplicates a packet, and silently drops packets that are undeliverable or over a
+   * limit.
    */
   relay: (to: string, packet: Uint8Array) => void;
 };
 
-/** The events of the server, as socket.io types them. */
+/** The socket.io event map for events that the signaling server sends to a tab. */
 export type ServerToClientEvents = {
   signal: (event: SignalEvent) => void;
-  /** The server stamps `from`. socket.io hands bytes to a browser as an ArrayBuffer, and to Node as a Buffer. */
+  /**
+   * A relayed packet. The server sets `from`. socket.io delivers an `ArrayBuffer` in browsers and a `Buffer`
+   * in Node.
+   */
   relay: (from: string, packet: Uint8Array | ArrayBuffer) => void;
   memberJoined: (member: Member) => void;
   memberLeft: (event: MemberLeft) => void;
-  /** Takes the place of the list that came with the room, before its TURN credentials expire. */
+  /** Replaces the ICE servers received on joining, before their TURN credentials expire. */
   iceServers: (servers: IceServer[]) => void;
   replaced: (event: Record<string, never>) => void;
   refused: (error: Refusal) => void;
 };
 
-/** What is wrong with `whole`, without a full stop; it never quotes what was received. */
+/**
+ * Describes the first validation issue, without a full stop and without quoting the input. `subject` names
+ * the validated value.
+ */
 export function describeIssues(issues: readonly v.BaseIssue<unknown>[], whole = 'it'): string {
   const [issue] = issues;
   if (issue === undefined) return `${whole} is malformed`;
@@ -301,7 +338,7 @@ export function describeIssues(issues: readonly v.BaseIssue<unknown>[], whole = 
   return `${where} ${issue.message}`;
 }
 
-/** The refusal of an `event` that its schema did not pass, for its sender. */
+/** Builds the refusal that is returned to the sender of an event that failed schema validation. */
 export function refusalOf(event: string, issues: readonly v.BaseIssue<unknown>[]): Refusal {
   const [issue] = issues;
   const field = issue?.path?.[0]?.key;

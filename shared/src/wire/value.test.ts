@@ -36,8 +36,8 @@ function errorOf(bytes: Uint8Array): WireErrorCode | null {
   }
 }
 
-describe('a value', () => {
-  it('comes back as it was', () => {
+describe('value encoding', () => {
+  it('round-trips any plain value', () => {
     fc.assert(
       fc.property(data, (value) => {
         expect(decodeValue(encodeValue(value))).toEqual(value);
@@ -45,7 +45,7 @@ describe('a value', () => {
     );
   });
 
-  it('comes back whatever its length, where the encoding of lengths changes', () => {
+  it('round-trips values at the boundaries between MessagePack length formats', () => {
     for (const length of [0, 15, 16, 31, 32, 255, 256, 65_535, 65_536]) {
       expect(decodeValue(encodeValue('x'.repeat(length)))).toHaveLength(length);
       expect(decodeValue(encodeValue(new Uint8Array(length)))).toHaveLength(length);
@@ -53,7 +53,7 @@ describe('a value', () => {
     }
   });
 
-  it('is encoded into bytes of its own, which a later one does not change', () => {
+  it('returns a fresh buffer that later calls do not overwrite', () => {
     const first = encodeValue('first');
     const before = first.slice();
     encodeValue('other');
@@ -61,11 +61,11 @@ describe('a value', () => {
     expect(first.buffer.byteLength).toBe(first.length);
   });
 
-  it('loses fields that are undefined', () => {
+  it('omits undefined fields', () => {
     expect(decodeValue(encodeValue({ a: 1, b: undefined }))).toEqual({ a: 1 });
   });
 
-  it('has one canonical encoding, whatever the order of keys', () => {
+  it('produces the same canonical encoding for any key order', () => {
     expect(encodeCanonical({ b: [{ d: 1, c: 2 }], a: 0 })).toEqual(
       encodeCanonical({ a: 0, b: [{ c: 2, d: 1 }] }),
     );
@@ -73,22 +73,22 @@ describe('a value', () => {
   });
 });
 
-describe('text', () => {
-  it('comes back whatever its characters, half of one too where it is short', () => {
+describe('string encoding', () => {
+  it('round-trips multi-byte characters and a short string with a lone surrogate', () => {
     for (const text of ['é', '한국어', '☺😀', '\u07ff\u0800\uffff\u{10ffff}', 'x\ud83d'])
       expect(decodeValue(encodeValue([text, { [text]: 1 }]))).toEqual([text, { [text]: 1 }]);
   });
 });
 
-describe('hostile bytes', () => {
-  it('give a WireError or a value, whatever they are', () => {
+describe('decoding hostile input', () => {
+  it('throws only WireError for random bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => void errorOf(bytes)),
       { numRuns: 3_000 },
     );
   });
 
-  it('are refused when a byte is missing or one too many', () => {
+  it('rejects truncated input and trailing bytes', () => {
     fc.assert(
       fc.property(data, fc.nat(), (value, at) => {
         const bytes = encodeValue(value);
@@ -98,7 +98,7 @@ describe('hostile bytes', () => {
     );
   });
 
-  it('give a WireError or a value when a bit was flipped', () => {
+  it('throws only WireError when a bit is flipped', () => {
     fc.assert(
       fc.property(data, fc.nat(), fc.nat({ max: 7 }), (value, at, bit) => {
         const bytes = encodeValue(value);
@@ -110,21 +110,21 @@ describe('hostile bytes', () => {
     );
   });
 
-  it('that announce lists within lists within lists allocate nothing', () => {
-    // Ten thousand times "65,535 items follow": a decoder that believes it asks for five gigabytes.
+  it('rejects deeply nested list headers without allocating the lists', () => {
+    // Ten thousand headers that each declare 65,535 items. A naive decoder would allocate five gigabytes.
     const header = [0xdc, 0xff, 0xff];
     const bytes = new Uint8Array(Array.from({ length: 10_000 }, () => header).flat());
     expect(errorOf(bytes)).toBe('oversized');
     expect(errorOf(bytes.subarray(0, 150))).toBe('malformed');
   });
 
-  it('are the same value to whoever has read others before: a decoder remembers keys', () => {
-    // A key that ends within a character: what it is would hang on the byte behind it.
+  it("rejects a key with a truncated character, which would poison the decoder's key cache", () => {
+    // The key ends inside a character, so its decoding would depend on the next byte.
     const cutShort = (next: number): Uint8Array => new Uint8Array([0x81, 0xa1, 0xc3, next]);
     expect([5, 0x41].map((next) => errorOf(cutShort(next)))).toEqual(['malformed', 'malformed']);
   });
 
-  it('may nest only so deep', () => {
+  it('rejects nesting beyond the depth limit', () => {
     const nested = (depth: number): Uint8Array => new Uint8Array([...new Array(depth).fill(0x91), 0xc0]);
     expect(errorOf(nested(valueLimits.depthMax))).toBe(null);
     expect(errorOf(nested(valueLimits.depthMax + 1))).toBe('oversized');
@@ -143,14 +143,14 @@ describe('hostile bytes', () => {
       'malformed',
     ],
     ['text that ends within a character', [0xa1, 0xc3], 'malformed'],
-    ['text whose last character goes on behind it', [0x92, 0xa1, 0xc3, 0xa9], 'malformed'],
+    ['text whose last character continues past its end', [0x92, 0xa1, 0xc3, 0xa9], 'malformed'],
     ['text that begins within a character', [0xa1, 0xa9], 'malformed'],
     ['text with a byte that UTF-8 does not use', [0xa4, 0xf8, 0x80, 0x80, 0x80], 'malformed'],
     ['a string too long', [0xdb, 0x7f, 0xff, 0xff, 0xff], 'oversized'],
     ['binary data too long', [0xc6, 0xff, 0xff, 0xff, 0xff], 'oversized'],
     ['a list too long', [0xdd, 0xff, 0xff, 0xff, 0xff], 'oversized'],
     ['a map too long', [0xdf, 0xff, 0xff, 0xff, 0xff], 'oversized'],
-  ])('are refused: %s', (_, bytes, code) => {
+  ])('rejects invalid input: %s', (_, bytes, code) => {
     expect(errorOf(new Uint8Array(bytes))).toBe(code);
   });
 });

@@ -3,7 +3,10 @@ import { checkShape, type SizeLimits, valueLimits } from './shape.js';
 import { WireError } from './wire-error.js';
 
 const encoderOptions = { ignoreUndefined: true, maxDepth: valueLimits.depthMax } as const;
-/** An encoder that has grown beyond this gives its buffer back: one snapshot must not cost its size for ever. */
+/**
+ * An encoder whose buffer grows beyond this size is replaced, so that one large snapshot does not hold memory
+ * permanently.
+ */
 const keptBufferBytesMax = 1024 * 1024;
 
 let encoder = new Encoder(encoderOptions);
@@ -11,8 +14,9 @@ let canonicalEncoder = new Encoder({ ...encoderOptions, sortKeys: true });
 const decoder = new Decoder();
 
 /**
- * Encodes plain data (numbers, strings, booleans, null, Uint8Array, arrays and objects of them); keys as they stand,
- * undefined fields left out. Throws on anything else: that is a fault of our own code.
+ * Encodes plain data (numbers, strings, booleans, null, `Uint8Array`, and arrays and objects of these) as
+ * MessagePack. Preserves key order and omits undefined fields. Throws on any other value, which indicates a
+ * bug in the caller.
  */
 export function encodeValue(value: unknown): Uint8Array<ArrayBuffer> {
   const bytes = encoder.encode(value);
@@ -20,14 +24,14 @@ export function encodeValue(value: unknown): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/** How many bytes `encodeValue` would make of it. */
+/** Returns the number of bytes that `encodeValue` would produce. */
 export function encodedLength(value: unknown): number {
   const { length } = encoder.encodeSharedRef(value);
   if (length > keptBufferBytesMax) encoder = new Encoder(encoderOptions);
   return length;
 }
 
-/** As `encodeValue`, with a byte of the caller's in front, in one copy. */
+/** Like `encodeValue`, but prepends the byte `first` without an extra copy. */
 export function encodeValueAfter(first: number, value: unknown): Uint8Array {
   const shared = encoder.encodeSharedRef(value);
   const bytes = new Uint8Array(shared.length + 1);
@@ -37,7 +41,10 @@ export function encodeValueAfter(first: number, value: unknown): Uint8Array {
   return bytes;
 }
 
-/** As `encodeValue`, with the keys of objects sorted: equal data, equal bytes. For digests and signatures. */
+/**
+ * Like `encodeValue`, but sorts object keys so that equal data gives equal bytes. Used for digests and
+ * signatures.
+ */
 export function encodeCanonical(value: unknown): Uint8Array {
   const bytes = canonicalEncoder.encode(value);
   if (bytes.length > keptBufferBytesMax)
@@ -45,18 +52,24 @@ export function encodeCanonical(value: unknown): Uint8Array {
   return bytes;
 }
 
-/** Decodes what this very browser has kept, of any size. Throws an engine's error on anything else. */
+/**
+ * Decodes data that this browser stored itself, without size limits. Throws the decoder's own error on
+ * invalid input.
+ */
 export function decodeOwnValue(bytes: Uint8Array): unknown {
   return decoder.decode(bytes);
 }
 
-/** Decodes what `encodeValue` made. Binary data stays where it is: a view of `bytes`. Throws `WireError` on anything else. */
+/**
+ * Decodes untrusted output of `encodeValue`, or throws a `WireError`. Binary fields are views into `bytes`,
+ * not copies.
+ */
 export function decodeValue(bytes: Uint8Array, limits?: SizeLimits): unknown {
   checkShape(bytes, limits);
   try {
     return decoder.decode(bytes);
   } catch {
-    // In our words: a store answers with them, and the engine's differ from browser to browser.
-    throw new WireError('malformed', 'not a value of this codec: it has a key that no object may have');
+    // Use a fixed message: the store returns it in results, and engine messages differ between browsers.
+    throw new WireError('malformed', 'invalid encoded value: it has a forbidden object key');
   }
 }

@@ -1,7 +1,7 @@
-/** Why bytes are not what they claim to be. */
+/** The reason why bytes could not be decoded. */
 export type WireErrorCode = 'malformed' | 'oversized' | 'wrong-version';
 
-/** Bytes that could not be read. The message says what the sender should have sent. */
+/** Thrown when received bytes cannot be decoded. The message describes what was expected. */
 export class WireError extends Error {
   override readonly name = 'WireError';
 

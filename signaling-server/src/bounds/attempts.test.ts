@@ -8,8 +8,8 @@ const join = ({ say, nodeId }: Tab, code: string) => say('join', { code, name: '
 const slowed = 'quorate_attempts_slowed_total';
 const forwardedFor = (address: string) => ({ extraHeaders: { 'x-forwarded-for': address } });
 
-describe('whoever guesses codes', () => {
-  it('is refused on that connection, even at a right guess, and the classmate is not', async () => {
+describe('guessing room codes', () => {
+  it('refuses even a correct code on a connection over its limit, but admits other connections', async () => {
     const server = await startServer({ limits: { connectionAttemptsMax: 3 } });
     const { code } = await openRoom(server, 'ann');
     const eve = await openTab(server, 'eve');
@@ -21,7 +21,7 @@ describe('whoever guesses codes', () => {
     expect(await metric(server, slowed)).toBe(0);
   });
 
-  it('on ever new connections makes the school wait, and locks nobody out', async () => {
+  it('delays but does not refuse an IP address that guesses codes over many connections', async () => {
     const server = await startServer({ limits: { addressAttemptsMax: 2, slowAttemptMs: 20 } });
     const { code } = await openRoom(server, 'ann');
     for (const number of [11, 12, 13]) await join(await openTab(server, 'eve'), `wrong-guess-${number}`);
@@ -29,12 +29,12 @@ describe('whoever guesses codes', () => {
     expect(await join(await openTab(server, 'ben'), code)).toMatchObject({ ok: true });
     await openRoom(server, 'teacher');
     expect(await metric(server, slowed)).toBe(4);
-    // A member that comes back to its seat does not even wait.
+    // A returning member is not delayed.
     expect(await join(await openTab(server, 'ann'), code)).toMatchObject({ ok: true });
     expect(await metric(server, slowed)).toBe(4);
   });
 
-  it('and piles up messages behind an attempt that waits is sent away', async () => {
+  it('disconnects a client that queues many messages behind a delayed attempt', async () => {
     const server = await startServer({ limits: { addressAttemptsMax: 1, slowAttemptMs: 3_600_000 } });
     const eve = await openTab(server, 'eve');
     await Promise.allSettled(Array.from({ length: 100 }, () => join(eve, 'wrong-guess-11')));
@@ -42,7 +42,7 @@ describe('whoever guesses codes', () => {
   });
 });
 
-it('a whole class that joins from one address is not held up', async () => {
+it('does not delay clients that join an existing room from one IP address', async () => {
   const server = await startServer({ limits: { addressAttemptsMax: 1 } });
   await openRoom(server, 's0', 's1', 's2', 's3');
   expect(await metric(server, slowed)).toBe(0);
@@ -50,16 +50,16 @@ it('a whole class that joins from one address is not held up', async () => {
 
 describe('behind a proxy', () => {
   it.each([
-    ['trusted, each address has its own count', ['loopback'], 0],
-    ['not trusted, what it says of addresses counts for nothing', ['10.0.0.0/8'], 1],
-  ])('that is %s', async (_, trustedProxies, count) => {
+    ['counts attempts per forwarded address if the proxy is trusted', ['loopback'], 0],
+    ['ignores X-Forwarded-For if the proxy is not trusted', ['10.0.0.0/8'], 1],
+  ])('%s', async (_, trustedProxies, count) => {
     const server = await startServer({ trustedProxies, limits: { addressAttemptsMax: 1, slowAttemptMs: 1 } });
     for (const address of ['203.0.113.1', '203.0.113.2'])
       await join(await openTab(server, 'eve', forwardedFor(address)), 'wrong-guess-11');
     expect(await metric(server, slowed)).toBe(count);
   });
 
-  it('the origin is held against the name that the proxy was asked by, and phones get no inner address', async () => {
+  it('checks the origin against X-Forwarded-Host, and hides the LAN addresses', async () => {
     const headers = { 'x-forwarded-for': '203.0.113.1', 'x-forwarded-host': 'school.example' };
     const from = (origin: string) => ({ extraHeaders: { ...headers, origin } });
     const server = await startServer({ host: '0.0.0.0', trustedProxies: ['loopback'] });
@@ -75,7 +75,7 @@ describe('behind a proxy', () => {
     ['1.1.1.1, 203.0.113.1, 10.0.0.2', '203.0.113.1'],
     ['2001:db8:0:7:1:2:3:4', '2001:db8:0:7'],
     ['2001:db8::5', '2001:db8:0:0'],
-  ])('X-Forwarded-For: %s counts as %s', (header, address) => {
+  ])('rate-limits X-Forwarded-For: %s under the key %s', (header, address) => {
     const request = { socket: { remoteAddress: '10.0.0.1' }, headers: { 'x-forwarded-for': header } };
     expect(trustProxies(['10.0.0.0/8'])(request as unknown as IncomingMessage).address).toBe(address);
   });

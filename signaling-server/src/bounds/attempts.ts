@@ -6,8 +6,9 @@ import type { Visitor } from '../visitor.js';
 import { Limiter } from './limiter.js';
 
 /**
- * Slows down whoever guesses codes or opens room after room. A whole school may stand behind the address of one who does, so an
- * address is never refused, only made to wait; a connection is. An attempt that finds its room is free.
+ * Rate-limits clients that guess room codes or open many rooms. A connection over its limit is refused. An IP
+ * address over its limit is only delayed, because a whole school may share it. Joining an existing room does
+ * not count towards the limits.
  */
 export class Attempts {
   readonly #ofConnection: Limiter;
@@ -23,7 +24,10 @@ export class Attempts {
     return this.#slowed;
   }
 
-  /** Resolves when the attempt may be answered. A right guess is refused and waits like a wrong one, or else it would show. */
+  /**
+   * Resolves to undefined when the attempt may proceed, or to a refusal. Correct and wrong codes are refused
+   * and delayed alike, so that the response does not reveal a correct guess.
+   */
   async admit({ socket, address }: Visitor, isHit: boolean): Promise<Refused | undefined> {
     const price = isHit ? 0 : 1;
     const overdrawn = await this.#ofConnection.pay(socket.id, price);

@@ -1,21 +1,23 @@
 import type { Socket } from 'socket.io';
 import type { Limits } from '../limits.js';
 
-/** What a waiting packet takes of memory beside its data. */
+/** Estimated memory overhead of a queued packet, in addition to its data. */
 const packetOverheadBytes = 256;
 
 /** Bytes that may be queued for a connection even when the total is over its limit: enough for the longest member list. */
 const guaranteedBytes = 64 * 1024;
 
-/** What waits for one connection. */
+/** The outgoing queue of one connection, with usage tracked per sender. */
 export type Waiting = {
-  /** Whether its network is too far behind to be sent more of this member. */
+  /** Whether the queue is too full to accept more messages from the member `from`. */
   isBusy(from: string): boolean;
-  /** What is sent to it within `send` comes from this member. */
+  /** Calls `send` and attributes the packets that it queues to the member `from`. */
   sendFrom(from: string, send: () => void): void;
 };
 
-/** What the server has sent and the system has not yet taken, for each connection and in all. */
+/**
+ * Tracks outgoing bytes that have not yet been written to the operating system, per connection and in total.
+ */
 export class Backlog {
   #bytes = 0;
 
@@ -25,16 +27,16 @@ export class Backlog {
     return this.#bytes;
   }
 
-  /** Counts for this connection until it ends. */
+  /** Tracks the outgoing queue of a connection until the connection closes. */
   watch(connection: Socket['conn']): Waiting {
     const { waitingBytesOfOneMax, waitingBytesMax, waitingBytesInAllMax } = this.limits;
     let waiting = 0;
-    /** The server's own words count under no name. */
+    /** The member to whom new packets are attributed, or an empty string for the server's own messages. */
     let sender = '';
     const bySender = new Map<string, number>();
     let unflushed: (readonly [from: string, bytes: number])[] = [];
     const add = (from: string, bytes: number) => {
-      // Nothing waits for a connection that has ended.
+      // The `close` handler has already subtracted this connection's bytes.
       if (connection.readyState === 'closed') return;
       waiting += bytes;
       this.#bytes += bytes;
@@ -46,14 +48,15 @@ export class Backlog {
       const bytes = (data?.length ?? 0) + packetOverheadBytes;
       unflushed.push([sender, bytes]);
       add(sender, bytes);
-      // Answers and news of members can't be left out, so whoever never reads them has to go.
+      // Replies and membership events cannot be dropped, so a client that never reads them is disconnected.
       const isServerFull = this.#bytes > 2 * waitingBytesInAllMax;
       if (waiting > (isServerFull ? guaranteedBytes : 2 * waitingBytesMax)) connection.close(true);
     });
     connection.on('flush', () => {
       const flushed = unflushed;
       unflushed = [];
-      // The connection's own `drain` comes too early: when the transport has the packets, not when it has written them.
+      // The connection's own `drain` event fires too early: when the transport receives the packets, not when
+      // it has written them.
       connection.transport.once('drain', () => {
         for (const [from, bytes] of flushed) add(from, -bytes);
       });
@@ -62,7 +65,8 @@ export class Backlog {
       this.#bytes -= waiting;
     });
     return {
-      // As the whole fills, each may keep less: those who read have next to nothing waiting, and are served to the last.
+      // The per-connection limit shrinks as the total grows. Clients that read promptly have almost nothing
+      // queued, so they are affected last.
       isBusy: (from) =>
         (bySender.get(from) ?? 0) > waitingBytesOfOneMax ||
         waiting > Math.max(0, Math.min(waitingBytesMax, (waitingBytesInAllMax - this.#bytes) / 16)),

@@ -6,8 +6,8 @@ import type { Limits } from '../limits.js';
 const pipelinedRequestsMax = 16;
 
 /**
- * Bounds what TCP connections can make the server hold. Call it after socket.io has attached to `http`, because
- * socket.io hides its own requests from earlier listeners.
+ * Limits the number of TCP connections and pipelined requests, and rejects upgrades to unknown paths. Call it
+ * after socket.io has attached to `http`, because socket.io hides its own requests from earlier listeners.
  */
 export function limitHttpConnections(http: Server, socketPath: string, limits: Limits): void {
   // Long polling takes two connections per tab. The rest are for page loads.

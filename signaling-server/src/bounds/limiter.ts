@@ -1,9 +1,14 @@
 import { RateLimiterMemory, RateLimiterRes } from 'rate-limiter-flexible';
 
-/** The result of paying: undefined when it was affordable, else how long to wait and how far over the limit. */
+/**
+ * Describes an exceeded rate limit: how long to wait, and how many points have been used in the current
+ * window.
+ */
 export type Overdrawn = { readonly retryAfterMs: number; readonly pointsUsed: number };
 
-/** Points per key and window, in memory; keys are forgotten with their window. */
+/**
+ * An in-memory, fixed-window rate limiter that counts points per key. A key expires at the end of its window.
+ */
 export class Limiter {
   readonly #points: RateLimiterMemory;
 
@@ -16,7 +21,8 @@ export class Limiter {
       await this.#points.consume(key, points);
       return undefined;
     } catch (reason) {
-      // The library tells of an empty purse by rejecting with its state, and of a fault with an Error.
+      // The library rejects with a `RateLimiterRes` when the limit is exceeded, and with an `Error` on
+      // failure.
       if (reason instanceof RateLimiterRes) {
         return { retryAfterMs: reason.msBeforeNext, pointsUsed: reason.consumedPoints };
       }

@@ -3,7 +3,7 @@ import type { Logger } from 'pino';
 import type { Limits } from '../limits.js';
 import { Limiter } from './limiter.js';
 
-/** Why, and what of it may be read by whoever runs the server: no name, no room's code, nobody's address. */
+/** The loggable details of a refusal. They must not include user names, room codes or IP addresses. */
 export type Reason = {
   readonly code: RefusalCode | 'oversized' | 'flood' | 'foreign-origin';
   readonly message: string;
@@ -11,7 +11,10 @@ export type Reason = {
   readonly origin?: string | undefined;
 };
 
-/** Counts refusals, and logs them where people look: at most so many of one IP address in a window, the rest only for debugging. */
+/**
+ * Counts and logs refusals. A limited number per IP address and window are logged as warnings, and the rest
+ * at debug level.
+ */
 export class Refusals {
   readonly #counts = new Map<Reason['code'], number>();
   readonly #lines: Limiter;
@@ -27,7 +30,7 @@ export class Refusals {
     return this.#counts;
   }
 
-  /** `address` bounds the lines, and stands in none of them. */
+  /** Counts and logs one refusal. `address` is used only to rate-limit the warnings and is never logged. */
   note(address: string, reason: Reason): void {
     this.#counts.set(reason.code, (this.#counts.get(reason.code) ?? 0) + 1);
     this.#lines.pay(address, 1).then(

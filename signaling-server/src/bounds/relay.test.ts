@@ -16,8 +16,8 @@ import { Meter, packetCostBytes, Relay } from './relay.js';
 const largest = Buffer.alloc(signalingLimits.relayPacketBytesMax, 7);
 const unbounded = { relayTabRateMax: 1e12, relayRoomRateMax: 1e12, relayRateMax: 1e12 };
 
-describe('packets', () => {
-  it('reach their target alone and in order, stamped by the server, and cost no signal', async () => {
+describe('packet relay', () => {
+  it('forwards packets in order to their recipient only, without charging the message rate limit', async () => {
     const server = await startServer({ limits: { messagePointsMax: 20 } });
     const [ann, ben, eve] = (await openRoom(server, 'ann', 'ben', 'eve')).tabs;
     const packets = [largest, ...Array.from({ length: 200 }, (_, i) => Buffer.from([i]))];
@@ -31,7 +31,7 @@ describe('packets', () => {
     expect(await metric(server, 'quorate_relay_bytes_total')).toBe(largest.length + 200);
   });
 
-  it('for another room, for oneself or from no room are dropped without a word, and counted', async () => {
+  it('silently drops and counts packets sent to another room, to the sender itself or from outside a room', async () => {
     const server = await startServer();
     const [ann] = (await openRoom(server, 'ann')).tabs;
     const [eve] = (await openRoom(server, 'eve')).tabs;
@@ -44,7 +44,7 @@ describe('packets', () => {
     expect(await metric(server, 'quorate_relay_dropped_total{reason="no-member"}')).toBe(3);
   });
 
-  it('are not passed on where the relay is off, and tabs are told so beforehand', async () => {
+  it('forwards no packets when the relay is disabled, and reports that setting to clients', async () => {
     const server = await startServer({ relay: false });
     const { code, tabs } = await openRoom(server, 'ann', 'ben');
     const [ann, ben] = tabs;
@@ -55,7 +55,7 @@ describe('packets', () => {
     expect(ben?.packets).toEqual([]);
   });
 
-  it('that are malformed are refused like any bad message', async () => {
+  it('rejects malformed relay packets with bad-message', async () => {
     const [ann, ben] = (await openRoom(await startServer(), 'ann', 'ben')).tabs;
     const to = nodeIdOf('ben');
     for (const args of [
@@ -70,7 +70,7 @@ describe('packets', () => {
     expect(ben?.packets).toEqual([]);
   });
 
-  it('in a flood end the connection of their sender alone', async () => {
+  it('disconnects only the sender of a packet flood', async () => {
     const server = await startServer({ limits: { relayTabRateMax: 40_000 } });
     const [ann, ben] = (await openRoom(server, 'ann', 'ben')).tabs;
     for (let i = 0; i < 100; i++) ann?.socket.emit('relay', nodeIdOf('ben'), largest);
@@ -80,17 +80,17 @@ describe('packets', () => {
   });
 });
 
-describe('a member that does not read', () => {
+describe('a member that stops reading', () => {
   it.each([
-    ['for itself', { waitingBytesMax: 200_000 }],
-    ['in all', { waitingBytesInAllMax: 17 * 200_000 }],
+    ['per connection', { waitingBytesMax: 200_000 }],
+    ['in total', { waitingBytesInAllMax: 17 * 200_000 }],
   ])(
-    'has only so much waiting (%s), holds up nobody, and is served when it reads again',
+    'limits the bytes queued for a stalled member (%s), serves other members, and recovers afterwards',
     async (_, bound) => {
       const server = await startServer({ limits: { ...unbounded, ...bound } });
       const [ann, ben, eve] = (await openRoom(server, 'ann', 'ben', 'eve')).tabs;
       const resume = stall(ben);
-      // The system's own buffers fill first.
+      // The kernel's socket buffers fill up first.
       while ((await metric(server, 'quorate_relay_dropped_total{reason="member-busy"}')) < 100) {
         for (let i = 0; i < 50; i++) ann?.socket.emit('relay', nodeIdOf('ben'), largest);
         await ann?.say('ping', {});
@@ -104,7 +104,7 @@ describe('a member that does not read', () => {
     },
   );
 
-  it('and goes on asking is sent away, and what waited for it is freed', async () => {
+  it('disconnects a stalled member that keeps sending requests, and releases its queued bytes', async () => {
     const server = await startServer({
       limits: { ...unbounded, waitingBytesMax: 50_000, messagePointsMax: 1e9 },
     });
@@ -121,12 +121,15 @@ describe('a member that does not read', () => {
   });
 });
 
-describe('the default rates', () => {
+describe('default relay rate limits', () => {
   type Sender = { readonly room: number; readonly bytes: number; readonly perSecond: number };
   const tabs = (count: number, sender: Sender) => Array.from({ length: count }, () => sender);
   const greedy = (room: number): Sender => ({ room, bytes: 16_384, perSecond: 1000 });
 
-  /** The share of its packets that each sender gets through, in the last five of ten seconds. */
+  /**
+   * Simulates ten seconds of traffic and returns the fraction of each sender's packets admitted in the last
+   * five.
+   */
   function shares(senders: readonly Sender[]): number[] {
     const relay = new Relay(defaultLimits, true);
     const rooms = new Map<number, Meter>();
@@ -142,7 +145,7 @@ describe('the default rates', () => {
     return books.map(({ passed, perSecond }) => passed / (5 * perSecond));
   }
 
-  it('carry a class of 40 at 300 packets a second each, and five tabs at 3 MB a second each', () => {
+  it('admit 40 tabs at 300 packets per second each, or five tabs at 3 MB per second each', () => {
     expect(new Set(shares(tabs(40, { room: 0, bytes: 300, perSecond: 300 })))).toEqual(new Set([1]));
     expect(new Set(shares(tabs(5, { room: 0, bytes: 15_000, perSecond: 200 })))).toEqual(new Set([1]));
   });
@@ -150,14 +153,14 @@ describe('the default rates', () => {
   it.each([
     ['a tab', [greedy(0)], defaultLimits.relayTabRateMax],
     ['a room', tabs(20, greedy(0)), defaultLimits.relayRoomRateMax],
-    ['all', Array.from({ length: 20 }, (_, room) => greedy(room)), defaultLimits.relayRateMax],
-  ])('bound %s', (_, senders, rateMax) => {
+    ['the server', Array.from({ length: 20 }, (_, room) => greedy(room)), defaultLimits.relayRateMax],
+  ])('cap the relay throughput of %s', (_, senders, rateMax) => {
     const rate = shares(senders).reduce((sum, share) => sum + share * 1000 * (16_384 + packetCostBytes), 0);
     expect(rate / rateMax).toBeGreaterThan(0.8);
     expect(rate / rateMax).toBeLessThan(1.02);
   });
 
-  it('leave a modest room whole beside greedy ones, and a modest tab beside greedy ones in its room', () => {
+  it('do not throttle light senders that share a room or the server with heavy senders', () => {
     const crowd = [0, 1, 2, 3].flatMap((room) => tabs(5, greedy(room)));
     const modest = [0, 4, 4, 4, 4, 4].map((room) => ({ room, bytes: 1000, perSecond: 200 }));
     expect(shares([...crowd, ...modest]).slice(crowd.length)).toEqual(modest.map(() => 1));

@@ -1,12 +1,15 @@
 import type { Limits } from '../limits.js';
 
-/** Why a packet was not passed on. */
+/** The reason why a relay packet was dropped. */
 export type Drop = 'off' | 'no-member' | 'over-rate' | 'member-busy';
 
-/** Even the smallest packet takes the server's time. Paying for that bounds packets a second, too: 16,000 of a room. */
+/**
+ * Fixed cost added to each packet's size for rate limiting. Even tiny packets use CPU time, and this cost
+ * limits a room to about 16,000 packets per second.
+ */
 export const packetCostBytes = 2048;
 
-/** A rate a second, as a moving average: what is added fades by 1/e each second. */
+/** Measures a rate per second as an exponential moving average with a time constant of one second. */
 export class Meter {
   #rate = 0;
   #atMs = 0;
@@ -23,7 +26,10 @@ export class Meter {
   }
 }
 
-/** The relay's books: who may send how much, and what became of it. Packets are sealed by the tabs, and never looked at. */
+/**
+ * Enforces the relay's rate limits and counts forwarded and dropped packets. The packets are end-to-end
+ * encrypted, and the server never inspects them.
+ */
 export class Relay {
   readonly passed = { packets: 0, bytes: 0 };
   readonly dropped = new Map<Drop, number>();
@@ -35,8 +41,11 @@ export class Relay {
   ) {}
 
   /**
-   * Books a packet, unless it is over a bound. A room gets no more than is left of the server, and a tab no more than is left of
-   * its room (the dynamic thresholds of a switch's shared buffer). So the greedy stop each other, and who asks for less gets it all.
+   * Charges a packet to the rate meters and returns true, or returns false if it would exceed a limit.
+   *
+   * A room may use at most the server's unused capacity, and a tab at most its room's unused capacity (like
+   * dynamic thresholds in a shared-buffer switch). Heavy senders therefore throttle each other, while light
+   * senders are unaffected.
    */
   admit(tab: Meter, room: Meter, bytes: number, nowMs: number): boolean {
     const { relayTabRateMax, relayRoomRateMax, relayRateMax } = this.limits;

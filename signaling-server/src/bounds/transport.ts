@@ -42,8 +42,9 @@ function isSupported(data: unknown): boolean {
 }
 
 /**
- * Closes an engine.io connection, after calling `onViolation`, when it sends something that no tab sends and that the
- * libraries would store or answer without limit: other namespaces, several attachments, or repeated upgrade probes.
+ * Calls `onViolation` and closes an engine.io connection if it uses a feature that Quorate's client never
+ * uses and that the libraries do not limit: other namespaces, multiple attachments or repeated upgrade
+ * probes.
  */
 export function restrictPackets(connection: Socket['conn'], onViolation: () => void): void {
   const reject = () => {

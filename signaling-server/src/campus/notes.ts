@@ -3,35 +3,47 @@ import type { Claim } from '../rooms/rooms.js';
 
 type Between = { readonly code: string; readonly from: string; readonly to: string };
 
-/** What goes from one member to another. A signal's data travels as text, since MessagePack refuses some keys that JSON allows. */
+/**
+ * A signal or relay packet from one room member to another. Signal data is carried as JSON text, because
+ * MessagePack rejects some keys that JSON allows.
+ */
 export type Mail =
   | (Between & { readonly kind: 'signal'; readonly generation: number; readonly json: string })
   | (Between & { readonly kind: 'packet'; readonly packet: Uint8Array });
 
-/** What a server tells all others. Servers of two releases meet in an upgrade: add kinds and fields, and change none. */
+/**
+ * A message that a server broadcasts to the other servers. Different releases run side by side during an
+ * upgrade, so add new kinds and fields but never change existing ones.
+ */
 export type Note =
   | { readonly kind: 'mail'; readonly server: string; readonly mail: Mail }
   | { readonly kind: 'sat'; readonly claim: Claim }
   | ({ readonly kind: 'stood'; readonly code: string } & MemberLeft)
-  /** All who sit at this server. */
+  /** The full list of memberships on the sending server. */
   | { readonly kind: 'seats'; readonly claims: readonly Claim[] };
 
-/** The other servers behind the same address. */
+/** This server's interface to the other signaling servers that share its rooms. */
 export type Campus = {
-  /** Sends a note to all others: at most once, and in order. */
+  /** Broadcasts a message to all other servers. Delivery is in order and at most once. */
   tell(note: Note): void;
-  /** Whether mail for other servers would only pile up. */
+  /**
+   * Whether Redis is unreachable or congested, in which case signals and packets for other servers should be
+   * refused.
+   */
   readonly isBusy: boolean;
-  /** Resolves when all that the others knew at the call is known here, or with false where that can't be made sure. */
+  /**
+   * Resolves to true once this server has all the state that the other servers had at the time of the call,
+   * or to false if that cannot be confirmed.
+   */
   catchUp(): Promise<boolean>;
-  /** How many are heard from, this one included. */
+  /** Number of reachable servers, including this one. */
   readonly serverCount: number;
-  /** Whether the way to the others is broken. */
+  /** Whether the connection to Redis is down. */
   readonly isCutOff: boolean;
   close(): void;
 };
 
-/** A server without Redis is a campus of one. */
+/** The no-op cluster of a server that runs without Redis. */
 export const alone: Campus = {
   tell: () => undefined,
   isBusy: false,

@@ -5,40 +5,45 @@ import { Redis } from 'ioredis';
 import type { Logger } from 'pino';
 import type { Server } from 'socket.io';
 
-/** The way to the other servers. It mends itself whenever it breaks. */
+/** The Redis connection through which this server reaches the other servers. It reconnects automatically. */
 export type RedisLink = {
   readonly isUp: () => boolean;
-  /** Written, and not yet taken by Redis. */
+  /** Returns the number of bytes buffered for sending to Redis. */
   readonly waitingBytes: () => number;
   readonly close: () => void;
 };
 
 const clientOptions = {
-  // The adapter asks again at once when a command fails, so commands wait for Redis instead of failing.
+  // The adapter retries a failed command immediately, so commands must wait for a reconnection instead of
+  // failing.
   maxRetriesPerRequest: null,
   retryStrategy: () => 250,
-  // A Redis that has frozen, or whose cable is out, closes no connection.
+  // Timeouts detect a frozen or unplugged Redis, which never closes its connections.
   socketTimeout: 8000,
   keepAlive: 5000,
   disconnectTimeout: 100,
 } as const;
 
-/** A system's error names addresses in its message, and Redis' own begin with their code. */
+/**
+ * Extracts a loggable code from an error. The messages of system errors contain addresses, so only `code` is
+ * used. Redis errors start with their code.
+ */
 function codeOf(error: Error): string {
   return 'code' in error ? String(error.code) : (/^[A-Z]{3,}/.exec(error.message)?.[0] ?? 'no answer');
 }
 
 /**
- * Gives `io` the adapter, or rejects: a server that began alone would split the rooms of the others. No error and no line of the log
- * quotes the address, which may hold a password.
+ * Connects to Redis and installs the Redis adapter on `io`. Rejects if Redis is unusable, because a server
+ * that started without it would split the cluster's rooms. Errors and logs never include the URL, which may
+ * contain a password.
  */
 export async function connectRedis(io: Server, url: string, log: Logger): Promise<RedisLink> {
   if (!URL.canParse(url) || !/^rediss?:$/.test(new URL(url).protocol))
-    throw new Error('The address of Redis looks like redis://:PASSWORD@HOST:6379.');
+    throw new Error('The Redis URL must look like redis://:PASSWORD@HOST:6379.');
   const clients: Redis[] = [];
   let trouble: string | undefined;
   const report = (error: Error) => {
-    if (codeOf(error) !== trouble) log.error({ code: codeOf(error) }, 'Redis fails');
+    if (codeOf(error) !== trouble) log.error({ code: codeOf(error) }, 'Redis connection failed');
     trouble = codeOf(error);
   };
   const isUp = () => clients.every(({ status }) => status === 'ready');
@@ -46,7 +51,10 @@ export async function connectRedis(io: Server, url: string, log: Logger): Promis
   let onError: (error: Error) => void = () => undefined;
   let subscribed: Promise<unknown> | undefined;
 
-  /** The adapter makes two more clients of this one, and leaves failed commands unhandled, which would end the process. */
+  /**
+   * A Redis client that handles rejected commands. The adapter duplicates its client twice and leaves
+   * rejections unhandled, which would terminate the process.
+   */
   class Client extends Redis {
     override duplicate(): Redis {
       return connect();
@@ -65,12 +73,12 @@ export async function connectRedis(io: Server, url: string, log: Logger): Promis
     client.on('ready', () => {
       if (trouble === undefined || !isUp()) return;
       trouble = undefined;
-      log.warn('Redis is back');
+      log.warn('Redis connection restored');
     });
     return client;
   }
   const close = () => {
-    // What was under way fails now, as it is meant to.
+    // Commands in flight are expected to fail now.
     onError = () => undefined;
     for (const client of clients) client.disconnect();
   };
@@ -78,9 +86,10 @@ export async function connectRedis(io: Server, url: string, log: Logger): Promis
   const redis = connect();
   try {
     await once(redis, 'ready');
-    // Redis' channels know nothing of its databases; with the number in their name, two campuses can share one Redis.
+    // Redis channels are shared across databases. Including the database number lets two clusters use one
+    // Redis.
     const name = `quorate:${redis.options.db}:${signalingVersion}`;
-    // A user without these rights fails here, and not in the midst of a class.
+    // Check the user's permissions now, so that a missing one fails at startup rather than during a class.
     await Promise.all([
       redis.publish(name, ''),
       redis.pubsub('NUMSUB', name),
@@ -97,7 +106,7 @@ export async function connectRedis(io: Server, url: string, log: Logger): Promis
     close();
     const code = error instanceof Error ? codeOf(error) : 'unknown';
     throw new Error(
-      `Redis can't be used (${code}). Check that it runs, and the address and password in --redis.`,
+      `Cannot use Redis (${code}). Check that it is running and that the address and password in --redis are correct.`,
     );
   }
 }

@@ -7,20 +7,32 @@ import type { Campus, Mail, Note } from './notes.js';
 import type { RedisLink } from './redis.js';
 
 export type ServerEvents = {
-  /** A server's notes, numbered. Without any, it is its heartbeat. */
+  /** A batch of messages from one server, with its sequence number. An empty batch serves as a heartbeat. */
   notes: (server: string, number: number, notes: readonly Note[]) => void;
-  /** Each answers after it has sent all its notes, and all its seats unless it is among those that the caller is in step with. */
+  /**
+   * A synchronisation request. Each server flushes its pending messages before it replies, and includes its
+   * full membership list unless the caller lists it as already synchronised.
+   */
   rollCall: (inStep: readonly string[], answer: (isHere: true) => void) => void;
 };
 
-/** `isInStep`: its list of seats has come, and no note was lost since. */
+/**
+ * The replication state of another server. `isSynced` means that its full membership list has arrived and no
+ * batch has been lost since.
+ */
 type Other = { number: number; isInStep: boolean; silentBeats: number };
 
 const beatMs = 1000;
-/** A server that is silent for so many beats is dead, and its seats are freed. Most of its tabs sit elsewhere by then. */
+/**
+ * A server that misses more heartbeats than this is considered dead, and its members are removed. By then,
+ * most of its clients have reconnected to another server.
+ */
 const silentBeatsMax = 6;
 const rollCallMs = 2000;
-/** Mail is refused while so much waits for Redis. News of seats is given up at four times as much. */
+/**
+ * Signals and packets are refused while more bytes than this are queued for Redis. Membership updates are
+ * dropped at four times this limit.
+ */
 const waitingBytesMax = 4 * 1024 * 1024;
 const batchBytes = 256 * 1024;
 
@@ -30,8 +42,9 @@ function sizeOf(note: Note): number {
 }
 
 /**
- * Keeps this server in step with the others. Each is the one authority on the tabs that sit at it, and Redis only carries their
- * notes: it stores nothing, so it can lose nothing. Whoever misses a note sees the gap in the numbers, and calls the roll.
+ * Replicates room membership between signaling servers through Redis. Each server is the authority on its own
+ * clients. Redis only transports messages, so it holds no state that could be lost. A server that detects a
+ * gap in a peer's sequence numbers requests that peer's full membership list.
  */
 export class Servers implements Campus {
   readonly #id = randomUUID();
@@ -54,8 +67,8 @@ export class Servers implements Campus {
       try {
         this.#hear(server, number, notes);
       } catch (error) {
-        // The adapter would swallow it.
-        log.error({ err: error }, "could not read another server's notes");
+        // The adapter would swallow the error.
+        log.error({ err: error }, 'could not process messages from another server');
       }
     });
     io.on('rollCall', (inStep, answer) => {
@@ -77,7 +90,7 @@ export class Servers implements Campus {
     return this.#others.size + 1;
   }
 
-  /** Notes of one turn of the event loop travel together. */
+  /** Queues a message for the other servers. Messages from one event-loop turn are sent as one batch. */
   tell(note: Note): void {
     if (this.#batch.push(note) === 1) setImmediate(() => this.#batch.length > 0 && this.#flush());
     this.#batchBytes += sizeOf(note);
@@ -85,7 +98,7 @@ export class Servers implements Campus {
   }
 
   async catchUp(): Promise<boolean> {
-    // The first call may only bring a gap to light.
+    // The first request may only reveal a gap, which the second one repairs.
     return (await this.#callRoll()) && (this.#isInStep() || ((await this.#callRoll()) && this.#isInStep()));
   }
 
@@ -96,7 +109,7 @@ export class Servers implements Campus {
   }
 
   #flush(): void {
-    // What can't be sent keeps its number, so that the others see the gap.
+    // A batch that cannot be sent still uses up a sequence number, so that the other servers detect the gap.
     this.#number += 1;
     if (!this.#isClosed && this.redis.isUp() && this.redis.waitingBytes() <= 4 * waitingBytesMax)
       this.io.serverSideEmit('notes', this.#id, this.#number, this.#batch);
@@ -105,10 +118,10 @@ export class Servers implements Campus {
   }
 
   #hear(server: string, number: number, notes: readonly Note[]): void {
-    if (!this.#others.has(server)) this.log.info({ servers: this.serverCount + 1 }, 'another server is here');
+    if (!this.#others.has(server)) this.log.info({ servers: this.serverCount + 1 }, 'another server joined the cluster');
     const other = this.#others.get(server) ?? { number: 0, isInStep: false, silentBeats: 0 };
     this.#others.set(server, other);
-    // After a break, Redis' client sends again what it has no answer to.
+    // After reconnecting, the Redis client resends unacknowledged commands, so batches can be duplicated.
     if (number <= other.number) return;
     other.isInStep =
       (other.isInStep && number === other.number + 1) || notes.some(({ kind }) => kind === 'seats');
@@ -126,7 +139,10 @@ export class Servers implements Campus {
     else if (note.kind === 'seats') this.rooms.replaceSeatsAt(server, note.claims);
   }
 
-  /** Silence is counted in beats, not by the clock: a server that was held up itself declares nobody dead for that. */
+  /**
+   * Sends a heartbeat and removes servers that have timed out. The timeout counts heartbeats instead of
+   * elapsed time, so that a stall of this process does not make its peers look dead.
+   */
   #beat(): void {
     this.#flush();
     for (const [server, other] of this.#others) {
@@ -134,7 +150,7 @@ export class Servers implements Campus {
       if (other.silentBeats <= silentBeatsMax) continue;
       this.#others.delete(server);
       this.rooms.replaceSeatsAt(server, []);
-      this.log.warn({ servers: this.serverCount }, 'another server is heard no more');
+      this.log.warn({ servers: this.serverCount }, 'another server timed out');
     }
   }
 
@@ -150,11 +166,11 @@ export class Servers implements Campus {
     });
   }
 
-  /** Resolves with whether all have answered in time. */
+  /** Sends a synchronisation request and resolves to whether all servers replied in time. */
   #callRoll(): Promise<boolean> {
     if (this.#isClosed || !this.redis.isUp()) return Promise.resolve(false);
     const inStep = [...this.#others].filter(([, other]) => other.isInStep).map(([server]) => server);
-    // The adapter's own method, since socket.io's does not pass on its failures.
+    // Call the adapter directly, because the socket.io wrapper does not propagate its failures.
     const answered = new Promise<boolean>((resolve) => {
       const call = ['rollCall', inStep, (error: Error | null) => resolve(error === null)];
       Promise.resolve(this.io.sockets.adapter.serverSideEmit(call)).catch(() => resolve(false));

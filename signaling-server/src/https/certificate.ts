@@ -1,9 +1,9 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 
-/** What a server needs for HTTPS, both as PEM. */
+/** A TLS certificate chain and its private key, both in PEM format. */
 export type Certificate = {
-  /** The server's own certificate, then those of its issuers. */
+  /** The server's certificate, followed by those of its issuers. */
   readonly cert: string;
   readonly key: string;
 };
@@ -17,26 +17,31 @@ function attempt<Result>(run: () => Result, whatToDo: string): Result {
 }
 
 function read(option: string, file: string | undefined): string {
-  if (file === undefined) throw new Error(`HTTPS takes a certificate and its key. Add ${option}.`);
-  return attempt(() => readFileSync(file, 'utf8'), `${option} ${file} can't be read. Check path and rights.`);
+  if (file === undefined) throw new Error(`HTTPS requires a certificate and its private key. Add ${option}.`);
+  return attempt(() => readFileSync(file, 'utf8'), `${option} ${file} cannot be read. Check the path and permissions.`);
 }
 
-/** Reads `--cert` and `--key`. Throws an error that says what to do where they do not serve. */
+/**
+ * Reads and validates the files given by `--cert` and `--key`. Throws an actionable error if either is
+ * missing or invalid, or if they do not match.
+ */
 export function readCertificate(certFile: string | undefined, keyFile: string | undefined): Certificate {
   const cert = read('--cert', certFile);
   const key = read('--key', keyFile);
-  const certificate = attempt(() => new X509Certificate(cert), `${certFile} holds no certificate as PEM.`);
-  const hint = `${keyFile} holds no private key as PEM, or one with a password. Give one without.`;
+  const certificate = attempt(() => new X509Certificate(cert), `${certFile} contains no certificate in PEM format.`);
+  const hint = `${keyFile} contains no private key in PEM format, or the key is encrypted. Provide an unencrypted key.`;
   const privateKey = attempt(() => createPrivateKey(key), hint);
-  // Node's TLS would take a key of another kind, and then fail at every connection.
+  // Node would accept a key of a different type and then fail every TLS handshake.
   if (!certificate.checkPrivateKey(privateKey))
     throw new Error(
-      `${keyFile} is not the key of ${certFile}. Give the two that were issued together, with the server's own certificate first.`,
+      `${keyFile} is not the key of ${certFile}. Provide a matching pair, with the server's certificate first in the chain.`,
     );
   return { cert, key };
 }
 
-/** The names by which browsers may call a server with this certificate. One with a wildcard names no address that could be shown. */
+/**
+ * Returns the DNS names in a certificate. Wildcard names are omitted, because they cannot be shown as a URL.
+ */
 export function namesOf({ cert }: Certificate): string[] {
   const { subjectAltName = '' } = new X509Certificate(cert);
   return [...subjectAltName.matchAll(/DNS:([\w.-]+)(?=,|$)/g)].map(([, name = '']) => name);

@@ -11,7 +11,7 @@ import { namesOf, readCertificate } from './certificate.js';
 import { keptCertificate } from './kept-certificate.js';
 import { makeCertificate } from './self-signed.js';
 
-/** A page by a client that believes this certificate alone. */
+/** Fetches a URL as text, trusting only the certificate `ca`. */
 function textOf(url: string, ca: string): Promise<string> {
   return new Promise((resolve, reject) => {
     get(url, { ca }, (response) => {
@@ -24,7 +24,7 @@ function textOf(url: string, ca: string): Promise<string> {
   });
 }
 
-it('pages come by HTTPS, to whoever believes the certificate', async () => {
+it('serves HTTPS to a client that trusts the certificate', async () => {
   const certificate = makeCertificate();
   const { url } = await startServer({ certificate });
   expect(url).toMatch(/^https:\/\/localhost:\d+$/);
@@ -32,7 +32,7 @@ it('pages come by HTTPS, to whoever believes the certificate', async () => {
   await expect(textOf(`${url}/healthz`, makeCertificate().cert)).rejects.toThrow('self-signed');
 });
 
-it.each(['websocket', 'polling'])('tabs meet by HTTPS, by %s', async (transport) => {
+it.each(['websocket', 'polling'])('opens a room over HTTPS with the %s transport', async (transport) => {
   const certificate = makeCertificate();
   const { url } = await startServer({ certificate });
   const socket = io(url, {
@@ -50,7 +50,7 @@ it.each(['websocket', 'polling'])('tabs meet by HTTPS, by %s', async (transport)
   expect(answer).toMatchObject({ ok: true });
 });
 
-it('a certificate and its key are read, and what does not serve is refused with what to do', async () => {
+it('reads a certificate and its key, and rejects invalid files with an actionable error', async () => {
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-https-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const [cert, key, otherKey, nowhere] = ['cert', 'key', 'other-key', 'nowhere'].map((name) =>
@@ -64,13 +64,13 @@ it('a certificate and its key are read, and what does not serve is refused with 
   expect(namesOf(made)).toEqual(['localhost']);
   expect(() => readCertificate(cert, undefined)).toThrow('Add --key.');
   expect(() => readCertificate(undefined, key)).toThrow('Add --cert.');
-  expect(() => readCertificate(nowhere, key)).toThrow(`--cert ${nowhere} can't be read.`);
-  expect(() => readCertificate(key, key)).toThrow(`${key} holds no certificate`);
-  expect(() => readCertificate(cert, cert)).toThrow(`${cert} holds no private key`);
+  expect(() => readCertificate(nowhere, key)).toThrow(`--cert ${nowhere} cannot be read.`);
+  expect(() => readCertificate(key, key)).toThrow(`${key} contains no certificate`);
+  expect(() => readCertificate(cert, cert)).toThrow(`${cert} contains no private key`);
   expect(() => readCertificate(cert, otherKey)).toThrow(`${otherKey} is not the key of ${cert}.`);
 });
 
-it('the certificate made for this machine outlasts a restart, until it is about to end', async () => {
+it('reuses the self-signed certificate across restarts until it is about to expire', async () => {
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-https-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const file = path.join(folder, 'new/https.pem');
@@ -78,20 +78,20 @@ it('the certificate made for this machine outlasts a restart, until it is about 
   const first = after(0);
   const { url } = await startServer({ certificate: after(0) });
   expect(await textOf(`${url}/healthz`, first.cert)).toBe('ok\n');
-  // Windows has no such modes.
+  // Windows has no POSIX file modes.
   if (path.sep === '/') expect((await stat(file)).mode & 0o077).toBe(0);
   expect(after(350)).toEqual(first);
   const second = after(360);
   expect(second).not.toEqual(first);
-  // It was made while the clock was a year ahead.
+  // The second certificate was created with the clock a year ahead, so it is not valid yet.
   expect(after(0)).not.toEqual(second);
 
-  expect(() => keptCertificate(path.join(file, 'https.pem'))).toThrow('or give --cert and --key.');
+  expect(() => keptCertificate(path.join(file, 'https.pem'))).toThrow('or use --cert and --key.');
   await writeFile(file, 'torn');
-  expect(() => after(0)).toThrow('Delete it, and a new one is made.');
+  expect(() => after(0)).toThrow('Delete it to generate a new one.');
 });
 
-it('a made certificate is one that iOS takes: with a name, for servers, of 256 bits, and for at most 398 days', () => {
+it('generates a certificate that iOS accepts: DNS name, serverAuth, P-256 and at most 398 days', () => {
   const made = new X509Certificate(makeCertificate().cert);
   expect(made.subjectAltName).toBe('DNS:localhost');
   expect(made.keyUsage).toEqual(['1.3.6.1.5.5.7.3.1']);

@@ -5,12 +5,17 @@ import process from 'node:process';
 import { type Certificate, readCertificate } from './certificate.js';
 import { makeCertificate } from './self-signed.js';
 
-/** A certificate that ends sooner is replaced at the start, so that none ends in a lesson. */
+/**
+ * A certificate with less validity left than this is replaced at startup, so that it does not expire during a
+ * class.
+ */
 const lifeLeftMinMs = 7 * 86_400_000;
 
 /**
- * This machine's own certificate, made at the first start and kept in `file` with its key. Browsers accept one certificate, not a server:
- * with a new one, no tab would find a restarted server again. Throws an error that says what to do.
+ * Loads the self-signed certificate and key from `file`, and creates new ones if they are missing or about to
+ * expire. The certificate is persisted because a browser's security exception applies to one certificate:
+ * with a new one, open tabs could not reconnect after a server restart. Throws an actionable error if the
+ * file is unusable.
  */
 export function keptCertificate(file: string, now = Date.now()): Certificate {
   if (!existsSync(file)) keep(file, makeCertificate(now));
@@ -25,7 +30,7 @@ function read(file: string): Certificate {
   try {
     return readCertificate(file, file);
   } catch (cause) {
-    throw new Error(`${file} holds no certificate with its key. Delete it, and a new one is made.`, {
+    throw new Error(`${file} does not contain a certificate and its key. Delete it to generate a new one.`, {
       cause,
     });
   }
@@ -38,7 +43,7 @@ function keep(file: string, { cert, key }: Certificate): void {
     writeFileSync(draft, cert + key, { mode: 0o600 });
     renameSync(draft, file);
   } catch (cause) {
-    throw new Error(`--https can't write ${file}. Check its folder's rights, or give --cert and --key.`, {
+    throw new Error(`--https cannot write ${file}. Check the directory's permissions, or use --cert and --key.`, {
       cause,
     });
   }

@@ -1,10 +1,13 @@
 import { generateKeyPairSync, randomBytes, sign, X509Certificate } from 'node:crypto';
 import type { Certificate } from './certificate.js';
 
-/** Apple's systems refuse a certificate that lasts over 825 days, and browsers one over 398. */
+/**
+ * Validity period. Apple systems reject certificates valid for more than 825 days, and browsers those valid
+ * for more than 398.
+ */
 const daysValid = 365;
 
-/** An element of DER (X.690): its tag, the length of what it holds, and that. */
+/** Encodes a DER element (X.690) as tag, length and contents. */
 function der(tag: number, ...parts: readonly Uint8Array[]): Buffer {
   const { length } = Buffer.concat(parts);
   const size =
@@ -29,19 +32,21 @@ const extendedKeyUsage = oid('551d25');
 const serverAuth = oid('2b06010505070301');
 
 /**
- * A certificate that nobody vouches for (RFC 5280, section 4.1). It names localhost alone: browsers warn of it in any case, and a laptop's
- * address changes with its Wi-Fi. iOS asks for the two extensions, and for SHA-2.
+ * Creates a self-signed certificate (RFC 5280, section 4.1). It names only `localhost`, because browsers show
+ * a warning in any case and a laptop's address changes between networks. iOS requires SHA-2 and the
+ * subjectAltName and extendedKeyUsage extensions.
  */
 export function makeCertificate(now = Date.now()): Certificate {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const name = sequence(der(0x31, sequence(commonName, der(0x0c, Buffer.from('Quorate')))));
   const body = sequence(
     der(0xa0, der(0x02, Buffer.from([2]))),
-    // Firefox refuses for good a second certificate of the same issuer and number.
+    // The serial number is random, because Firefox rejects a second certificate with the same issuer and
+    // serial number.
     der(0x02, Buffer.from([1]), randomBytes(15)),
     ecdsaWithSha256,
     name,
-    // Phones whose clocks are slow must not take it for one of tomorrow.
+    // Backdate the certificate by a day, so that it is already valid on phones whose clocks are behind.
     sequence(utcTime(now - 86_400_000), utcTime(now + daysValid * 86_400_000)),
     name,
     publicKey.export({ type: 'spki', format: 'der' }),

@@ -2,20 +2,27 @@ import { type IceServer, signalingLimits } from '@quorate/shared/wire';
 import type { Visitor } from '../visitor.js';
 import { mintCredentials, type Turn } from './turn.js';
 
-/** What members are told to make their links with. Nobody else is told: TURN costs its owner traffic. */
+/**
+ * Provides the STUN and TURN servers that room members use to connect. Only members receive them, because
+ * TURN traffic costs the operator money.
+ */
 export class Ice {
   readonly #visitors = new Set<Visitor>();
 
   constructor(
     private readonly given: readonly IceServer[],
-    /** This server's own STUN address, for a page that came from this host (a Host header). */
+    /**
+     * Returns the URL of the built-in STUN server for a page loaded from `pageHost` (a Host header), or null
+     * if there is none.
+     */
     private readonly stunUrlFor: (pageHost: string | undefined) => string | null,
     private readonly turn: Turn | undefined,
     private readonly credentialsLifeMs: number,
   ) {}
 
   serversFor({ host }: Visitor, code: string, nodeId: string): IceServer[] {
-    // Anybody can claim an id in a room of their own, and would use up its owner's quota.
+    // Include the room code. Otherwise an attacker could use a victim's node id in another room and exhaust
+    // the victim's TURN quota.
     const member = `${code} ${nodeId}`;
     const stunUrl = this.stunUrlFor(host);
     return [
@@ -26,8 +33,8 @@ export class Ice {
   }
 
   /**
-   * Sends new credentials in time, whenever this connection is a member's. The server keeps the time, since a phone's clock may be
-   * wrong and a hidden tab's timers are slowed.
+   * Periodically sends the client fresh TURN credentials while it is in a room. The timer runs on the server,
+   * because a phone's clock may be wrong and browsers throttle timers in hidden tabs.
    */
   keepFresh(visitor: Visitor): void {
     this.#visitors.add(visitor);

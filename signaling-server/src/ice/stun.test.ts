@@ -6,7 +6,7 @@ import { type CliOptions, createCommand } from '../options.js';
 import { iceServersAt, startServer } from '../testing/tabs.js';
 import { answerBinding } from './stun.js';
 
-/** The transaction of the test vectors of RFC 5769, sections 2.2 and 2.3. */
+/** A binding request with the transaction id of the test vectors in RFC 5769, sections 2.2 and 2.3. */
 const request = Buffer.from('000100002112a442b7e7a701bc34d686fa87dfae', 'hex');
 const port = 32_853;
 
@@ -15,24 +15,24 @@ it.each([
   ['::ffff:192.0.2.1', 'IPv6', '002000080001a147e112a643'],
   ['2001:db8:1234:5678:11:2233:4455:6677', 'IPv6', '002000140002a1470113a9faa5d3f179bc25f4b5bed2b9d9'],
   ['2001:db8::6677%eth0', 'IPv6', '002000140002a1470113a9fab7e7a701bc34d686fa87b9d9'],
-] as const)('a binding request from %s is told its address', (address, family, attribute) => {
+] as const)('responds to a binding request from %s with the XOR-mapped address', (address, family, attribute) => {
   const answer = answerBinding(request, { address, family, port })?.toString('hex');
   const length = (attribute.length / 2).toString(16).padStart(4, '0');
   expect(answer).toBe(`0101${length}2112a442b7e7a701bc34d686fa87dfae${attribute}`);
 });
 
 it.each([
-  ['nothing', ''],
+  ['no content', ''],
   ['a short header', '000100002112a442b7e7a701bc34d686fa87df'],
-  ['another length than it says', '000100042112a442b7e7a701bc34d686fa87dfae'],
-  ['an answer', '010100002112a442b7e7a701bc34d686fa87dfae'],
+  ['a wrong length field', '000100042112a442b7e7a701bc34d686fa87dfae'],
+  ['a response type', '010100002112a442b7e7a701bc34d686fa87dfae'],
   ['no magic cookie', '0001000000000000b7e7a701bc34d686fa87dfae'],
-])('a datagram with %s gets no answer', (_, hex) => {
+])('ignores a datagram with %s', (_, hex) => {
   const sender = { address: '192.0.2.1', family: 'IPv4', port } as const;
   expect(answerBinding(Buffer.from(hex, 'hex'), sender)).toBeNull();
 });
 
-it('a request from port 0, which is none, gets no answer', () => {
+it('ignores a request from source port 0', () => {
   expect(answerBinding(request, { address: '192.0.2.1', family: 'IPv4', port: 0 })).toBeNull();
 });
 
@@ -40,10 +40,10 @@ async function stunUrls(url: string): Promise<readonly string[]> {
   return (await iceServersAt(url)).flatMap(({ urls }) => urls);
 }
 
-it('pages are told of a STUN server that others in the network reach, and it answers', async () => {
+it('advertises a STUN server on its LAN address that answers binding requests', async () => {
   const server = await startServer({ host: '0.0.0.0' });
   const [lan] = server.lanAddresses();
-  // A machine without a network needs none.
+  // Without a network, no STUN server is advertised.
   if (lan === undefined) return expect(await stunUrls(server.url)).toEqual([]);
   const { hostname } = new URL(lan);
   const [url = ''] = await stunUrls(server.url);
@@ -58,12 +58,12 @@ it('pages are told of a STUN server that others in the network reach, and it ans
   expect(answer.subarray(8, 20)).toEqual(request.subarray(8, 20));
 });
 
-it('there is no STUN server where it is off', async () => {
+it('advertises no STUN server with --stun off', async () => {
   const { stun } = createCommand('').parse(['--stun', 'off'], { from: 'user' }).opts<CliOptions>();
   expect(await stunUrls((await startServer({ host: '0.0.0.0', stunPort: stun })).url)).toEqual([]);
 });
 
-it('a taken port is an error where it was asked for; else another one does, and the log names it', async () => {
+it('fails if an explicit STUN port is in use, and otherwise falls back to a free port and logs it', async () => {
   const taken = createSocket('udp4');
   taken.bind(0, '0.0.0.0');
   await once(taken, 'listening');
@@ -78,7 +78,7 @@ it('a taken port is an error where it was asked for; else another one does, and 
   const logger = pino({ level: 'warn' }, { write: (line: string) => lines.push(line) });
   const second = await startServer({ port, host: '0.0.0.0', logger });
   expect(second.port).toBe(port);
-  const [, other] = /^STUN answers at UDP port (\d+), not \d+:/.exec(JSON.parse(lines.join('')).msg) ?? [];
+  const [, other] = /^STUN is listening on UDP port (\d+), not \d+:/.exec(JSON.parse(lines.join('')).msg) ?? [];
   expect(other).not.toBe(String(port));
   const probe = createSocket('udp4');
   onTestFinished(() => {

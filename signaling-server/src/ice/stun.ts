@@ -1,7 +1,7 @@
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 
-/** RFC 8489, sections 5, 14.2 and 18.2. */
+/** STUN protocol constants (RFC 8489, sections 5, 14.2 and 18.2). */
 const headerBytes = 20;
 const bindingRequest = 0x0001;
 const bindingResponse = 0x0101;
@@ -10,19 +10,19 @@ const magicCookie = 0x2112a442;
 const families = { IPv4: 0x01, IPv6: 0x02 } as const;
 
 /**
- * The answer to a STUN binding request: under which address it came (XOR-MAPPED-ADDRESS). Null for any other datagram, which
- * gets none. Browsers ask nothing else of a STUN server.
+ * Returns the response to a STUN binding request, which contains the sender's address as XOR-MAPPED-ADDRESS.
+ * Returns null for any other datagram, since browsers send only binding requests.
  */
 export function answerBinding(
   datagram: Uint8Array,
   { address, port, family }: Pick<RemoteInfo, 'address' | 'port' | 'family'>,
 ): Buffer | null {
-  // A sender without a port can't be answered: to try would throw, and end the server.
+  // Sending to port 0 would throw and crash the server.
   if (port === 0) return null;
   const request = Buffer.from(datagram.buffer, datagram.byteOffset, datagram.byteLength);
   if (request.length < headerBytes || request.length !== headerBytes + request.readUInt16BE(2)) return null;
   if (request.readUInt16BE(0) !== bindingRequest || request.readUInt32BE(4) !== magicCookie) return null;
-  // A socket for both families names IPv4 senders by IPv6 addresses.
+  // A dual-stack socket reports IPv4 senders as IPv4-mapped IPv6 addresses.
   const v4 = family === 'IPv4' ? address : /^::ffff:(\d+\.\d+\.\d+\.\d+)$/i.exec(address)?.[1];
   const plain = v4 === undefined ? bytesOfIPv6(address) : v4.split('.').map(Number);
   const attribute = Buffer.alloc(8 + plain.length);
@@ -30,7 +30,7 @@ export function answerBinding(
   attribute.writeUInt16BE(4 + plain.length, 2);
   attribute.writeUInt8(v4 === undefined ? families.IPv6 : families.IPv4, 5);
   attribute.writeUInt16BE(port ^ (magicCookie >>> 16), 6);
-  // The cookie, then the transaction's id, as they stand in the request.
+  // The address is XORed with the magic cookie followed by the transaction id, both taken from the request.
   plain.forEach((byte, i) => {
     attribute.writeUInt8(byte ^ request.readUInt8(4 + i), 8 + i);
   });
@@ -55,12 +55,15 @@ function bytesOfIPv6(address: string): number[] {
 const queuedResponsesMax = 1024;
 
 export type StunServer = {
-  /** UDP. */
+  /** The UDP port on which the server listens. */
   readonly port: number;
   readonly close: () => void;
 };
 
-/** Answers binding requests on a UDP port; 0 takes any free one. Rejects with the system's error if it can't listen. */
+/**
+ * Starts a STUN server on a UDP port, or on any free port if `port` is 0. Rejects with the system error if it
+ * cannot bind.
+ */
 export async function createStunServer(
   port: number,
   host: string,
@@ -78,7 +81,7 @@ export async function createStunServer(
   socket.on('message', (datagram, sender) => {
     if (socket.getSendQueueCount() >= queuedResponsesMax) return;
     const answer = answerBinding(datagram, sender);
-    // An answer that can't be sent is one that is lost: the browser asks again.
+    // A failed send is equivalent to packet loss, and the browser retries.
     if (answer !== null) socket.send(answer, sender.port, sender.address, (error) => error && onError(error));
   });
   return { port: socket.address().port, close: () => socket.close() };

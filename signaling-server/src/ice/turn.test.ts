@@ -21,7 +21,7 @@ function renewalsOf({ socket }: Tab): IceServer[] {
   return renewals;
 }
 
-it('mints what openssl computes from the same secret', () => {
+it('creates the same TURN credentials as openssl does from the same secret', () => {
   expect(mintCredentials(turn, 'ann', 1_800_000_000_000)).toEqual({
     urls: turn.urls,
     username: '1800000000:07db5b4bba5fef53',
@@ -29,7 +29,7 @@ it('mints what openssl computes from the same secret', () => {
   });
 });
 
-it('a host stands for UDP, and for TCP and TLS at 443', () => {
+it('expands a bare hostname to UDP on 3478 and TCP and TLS on 443', () => {
   expect(turnUrlsOf('turn.school.example')).toEqual([
     'turn:turn.school.example:3478?transport=udp',
     'turn:turn.school.example:443?transport=tcp',
@@ -38,7 +38,7 @@ it('a host stands for UDP, and for TCP and TLS at 443', () => {
 });
 
 it.each(['turn:10.0.0.1', 'turn:[fd00::1]:80?transport=tcp', 'turns:a.example:5349'])(
-  '%s stands for itself',
+  'accepts the TURN URL %s unchanged',
   (url) => {
     expect(turnUrlsOf(url)).toEqual([url]);
   },
@@ -53,15 +53,15 @@ it.each([
   'turns:a.example?transport=udp',
   'turn:me@a.example',
   'stun:a.example',
-])('"%s" is no TURN address', (text) => {
+])('rejects "%s" as a TURN address', (text) => {
   expect(turnUrlsOf(text)).toBeUndefined();
 });
 
-it('a secret that could be guessed is refused, and not repeated', () => {
+it('rejects a short secret without including it in the error', () => {
   expect(() => turnOf(turn.urls, 'hunter2')).toThrow(/^(?!.*hunter2).*32 characters or more/);
 });
 
-it('a member gets credentials for an hour, and whoever fetches config.json none', async () => {
+it('issues one-hour TURN credentials to members, and omits them from config.json', async () => {
   const { url } = await startServer({ turn });
   const before = Date.now();
   const [server] = await iceServersAt(url);
@@ -70,11 +70,11 @@ it('a member gets credentials for an hour, and whoever fetches config.json none'
   expect(await (await fetch(`${url}/config.json`)).text()).not.toContain('turn:');
 });
 
-it('credentials are renewed for members, and for nobody who has left or never joined', async () => {
+it('renews TURN credentials only for current room members', async () => {
   const server = await startServer({ turn, limits: { turnCredentialsLifeMs: 30 } });
   const stranger = await openTab(server, 'eve');
   const [ann, ben] = (await openRoom(server, 'ann', 'ben')).tabs;
-  if (!ann || !ben) throw new Error('two have joined');
+  if (!ann || !ben) throw new Error('expected two members');
   await ben.say('leave', {});
   const [ofAnn, ofBen, ofStranger] = [renewalsOf(ann), renewalsOf(ben), renewalsOf(stranger)];
   await eventually(() => expect(ofAnn.length).toBeGreaterThan(3));

@@ -1,23 +1,32 @@
 import { createHmac } from 'node:crypto';
 import type { IceServer } from '@quorate/shared/wire';
 
-/** A TURN server that shares a secret with this one, as coturn does with `use-auth-secret`. */
+/** The URLs of a TURN server and the secret shared with it, as used by coturn's `use-auth-secret`. */
 export type Turn = { readonly urls: readonly string[]; readonly secret: string };
 
-/** Where the secret is read from: every user of a machine can see a program's arguments. */
+/**
+ * The environment variable that holds the TURN secret. A command-line argument would be visible to every user
+ * of the machine.
+ */
 export const secretVariable = 'QUORATE_TURN_SECRET';
 
-/** Each member holds a name and its password, and can try secrets against them at home. */
+/**
+ * Minimum length of the secret. Every member receives a username and its HMAC, which allows an offline
+ * brute-force attack.
+ */
 const secretLengthMin = 32;
 
 const host = String.raw`(?:[a-z\d][a-z\d.-]*|\[[a-f\d:]+\])`;
 const bareHost = new RegExp(`^${host}$`, 'i');
-// Browsers throw at an address that they can't read, and then make no link at all.
+// Browsers throw on a malformed ICE URL and then cannot create any connection.
 const turnUrl = new RegExp(
   String.raw`^(?:turn:${host}(?::(\d+))?(?:\?transport=(?:udp|tcp))?|turns:${host}(?::(\d+))?(?:\?transport=tcp)?)$`,
 );
 
-/** The addresses that `--turn` stands for: a host's are those of deploy/turnserver.conf. Undefined where it is neither host nor address. */
+/**
+ * Expands a `--turn` value into TURN URLs. A bare hostname expands to the three listeners in
+ * deploy/turnserver.conf. Returns undefined if the value is neither a hostname nor a valid TURN URL.
+ */
 export function turnUrlsOf(text: string): readonly string[] | undefined {
   if (bareHost.test(text))
     return [
@@ -30,21 +39,25 @@ export function turnUrlsOf(text: string): readonly string[] | undefined {
   return match !== null && port >= 1 && port <= 65_535 ? [text] : undefined;
 }
 
-/** Throws an error that says what to do where there are addresses and no secret that serves. */
+/**
+ * Returns the TURN configuration, or undefined if there are no URLs. Throws if the secret is missing or too
+ * short.
+ */
 export function turnOf(urls: readonly string[], secret = ''): Turn | undefined {
   if (urls.length === 0) return undefined;
   if (secret.length >= secretLengthMin) return { urls, secret };
   throw new Error(
-    `--turn needs coturn's static-auth-secret, of ${secretLengthMin} characters or more, in the environment variable ${secretVariable}. To make one: openssl rand -hex 32`,
+    `--turn requires coturn's static-auth-secret (${secretLengthMin} characters or more) in the environment variable ${secretVariable}. To generate one: openssl rand -hex 32`,
   );
 }
 
 /**
- * Credentials for one member, which the TURN server checks without asking us (draft-uberti-behave-turn-rest-00, section 2.2).
- * `expiresAtMs` is a Unix time.
+ * Creates time-limited credentials for one member, which the TURN server verifies with the shared secret
+ * (draft-uberti-behave-turn-rest-00, section 2.2). `expiresAtMs` is a Unix time in milliseconds.
  */
 export function mintCredentials({ urls, secret }: Turn, member: string, expiresAtMs: number): IceServer {
-  // coturn counts a user's quota by what follows the colon. That crosses the network in plain text, so it is not the id itself.
+  // coturn applies quotas to the part after the colon. The username is sent in plain text, so it contains a
+  // hash instead of the node id.
   const user = createHmac('sha256', secret).update(member).digest('hex').slice(0, 16);
   const username = `${Math.ceil(expiresAtMs / 1000)}:${user}`;
   return {

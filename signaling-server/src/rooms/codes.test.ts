@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { freeCode, randomCode } from './codes.js';
 import { firstWords, secondWords } from './words.js';
 
-/** Whether one letter changed, added or removed makes one word of the other. */
+/** Whether two words differ by at most one changed, added or removed letter. */
 function areNeighbours(a: string, b: string): boolean {
   if (a.length > b.length) return areNeighbours(b, a);
   if (b.length - a.length > 1) return false;
@@ -14,13 +14,13 @@ function areNeighbours(a: string, b: string): boolean {
 }
 
 describe('room codes', () => {
-  it('pass their own schema, and rarely repeat', () => {
+  it('generates codes that match the schema and rarely repeat', () => {
     const codes = Array.from({ length: 200 }, randomCode);
     for (const code of codes) expect(v.is(RoomCodeSchema, code)).toBe(true);
     expect(new Set(codes).size).toBeGreaterThan(195);
   });
 
-  it('a code in use is never handed out', () => {
+  it('never returns a code that is in use', () => {
     const drawn = ['maple-otter-42', 'maple-otter-42', 'cedar-panda-10'];
     const draw = () => drawn.shift() ?? 'none-left-99';
     expect(freeCode((code) => code === 'maple-otter-42', draw)).toBe('cedar-panda-10');
@@ -29,7 +29,7 @@ describe('room codes', () => {
   it.each([
     ['first', firstWords],
     ['second', secondWords],
-  ])('the %s list has at least 256 words that are hard to mistake', (_name, words) => {
+  ])('the %s word list has at least 256 words, and no two differ by only one letter', (_name, words) => {
     expect(words.length).toBeGreaterThanOrEqual(256);
     expect(new Set(words).size).toBe(words.length);
     for (const word of words) expect(word).toMatch(/^[a-z]{3,8}$/);
@@ -37,11 +37,11 @@ describe('room codes', () => {
     expect(pairs.filter(([a, b]) => areNeighbours(a, b))).toEqual([]);
   });
 
-  it('no word is in both lists, so a swapped order is noticed', () => {
+  it('the two word lists have no word in common', () => {
     expect(firstWords.filter((word) => secondWords.includes(word))).toEqual([]);
   });
 
-  it('what people type or paste is brought into the form of a code', () => {
+  it('normalises case, whitespace and separators in a typed room code', () => {
     for (const typed of [
       ' Maple Otter 42 ',
       'MAPLE-OTTER-42',

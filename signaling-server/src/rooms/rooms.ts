@@ -4,30 +4,44 @@ import type { Limits } from '../limits.js';
 import type { Visitor } from '../visitor.js';
 import { freeCode } from './codes.js';
 
-/** That a member sits in a room, as servers tell it each other. */
+/** A record that a member has joined a room, in the form that servers replicate to each other. */
 export type Claim = {
   readonly code: string;
   readonly member: Member;
-  /** It came with the proof of the node's key: nobody without one takes its place. */
+  /**
+   * Whether the client proved that it holds the node's private key. An unproven claim never replaces a proven
+   * one.
+   */
   readonly isProven: boolean;
-  /** When this connection took the seat: by the clock, but later than all that its server knew of the room. */
+  /**
+   * When this connection joined, as a hybrid timestamp: wall-clock time, but later than every claim that its
+   * server had seen for the room.
+   */
   readonly takenAt: number;
-  /** When the first one did: coming back keeps one's place in the order of joining. */
+  /**
+   * When the member first joined. It is preserved across reconnections, so that the member keeps its position
+   * in the member list.
+   */
   readonly firstTakenAt: number;
 };
 
-/** A claim that holds, and where: at a connection to this server, or at the server of this id. */
+/**
+ * A member's current claim and its location, which is either a local connection or the id of another server.
+ */
 export type Seat = { readonly claim: Claim; readonly at: Visitor | string };
 
 export type Room = {
   readonly code: string;
   readonly seats: Map<string, Seat>;
   readonly relayed: Meter;
-  /** The latest `takenAt` that was seen. */
+  /** The highest `takenAt` of any claim seen for this room. */
   latest: number;
 };
 
-/** Whether `claim` takes the seat from `held`. All servers judge alike, in whatever order they hear of the two. */
+/**
+ * Whether `claim` replaces the existing claim: a proven claim beats an unproven one, and otherwise the newer
+ * claim wins. All servers reach the same result regardless of arrival order.
+ */
 function outranks(claim: Claim, held: Claim): boolean {
   return claim.isProven === held.isProven ? claim.takenAt > held.takenAt : claim.isProven;
 }
@@ -36,10 +50,13 @@ function* visitorsOf(room: Room): Generator<Visitor> {
   for (const { at } of room.seats.values()) if (typeof at !== 'string') yield at;
 }
 
-/** The rooms of all servers by code: who is in, and nothing about what they do there. Tells this server's tabs of each change. */
+/**
+ * Tracks the members of every room in the server cluster, and notifies local clients when members join or
+ * leave. It holds no state about what runs in a room.
+ */
 export class Rooms {
   readonly #rooms = new Map<string, Room>();
-  /** The longest empty first, each with the timer that will forget it. */
+  /** The deletion timers of empty rooms, by room code, oldest first. */
   readonly #empty = new Map<string, NodeJS.Timeout>();
 
   constructor(private readonly limits: Limits) {}
@@ -48,7 +65,7 @@ export class Rooms {
     return this.#rooms.size;
   }
 
-  /** Empty rooms do not count: they give way. */
+  /** Whether the room limit has been reached. Empty rooms do not count, because they can be evicted. */
   get isFull(): boolean {
     return this.#rooms.size - this.#empty.size >= this.limits.roomsMax;
   }
@@ -61,12 +78,15 @@ export class Rooms {
     return freeCode((code) => this.#rooms.has(code));
   }
 
-  /** The claims of this server's tabs. */
+  /** Returns the claims of the clients connected to this server. */
   ownClaims(): Claim[] {
     return this.#seats().flatMap(({ claim, at }) => (typeof at === 'string' ? [] : [claim]));
   }
 
-  /** A claim that is later than all known ones. The random fraction keeps two servers from making the same. */
+  /**
+   * Creates a claim that is newer than all known claims for the room. A random fraction in the timestamp
+   * breaks ties between servers.
+   */
   claim(code: string, member: Member, isProven: boolean): Claim {
     const room = this.#rooms.get(code);
     const takenAt = Math.max(Date.now(), Math.floor(room?.latest ?? 0) + 1) + Math.random();
@@ -74,13 +94,17 @@ export class Rooms {
     return { code, member, isProven, takenAt, firstTakenAt };
   }
 
-  /** Gives the seat to this claim, unless a better one holds it. The room is made if there is none. */
+  /**
+   * Records a membership unless an existing claim outranks it, and disconnects any local client that it
+   * replaces. Creates the room if necessary.
+   */
   sit(claim: Claim, at: Seat['at']): Room {
     const room = this.#rooms.get(claim.code) ?? this.#create(claim.code);
     const { nodeId } = claim.member;
     const held = room.seats.get(nodeId);
     room.latest = Math.max(room.latest, claim.takenAt);
-    // A server's word on its own seats holds, whatever it has said before.
+    // A claim from the same location always replaces the previous one, because each server is the authority
+    // on its own clients.
     if (held && (held.at === at ? held.claim.takenAt === claim.takenAt : !outranks(claim, held.claim)))
       return room;
     clearTimeout(this.#empty.get(room.code));
@@ -97,7 +121,10 @@ export class Rooms {
     return room;
   }
 
-  /** Frees a seat, unless it is held elsewhere by now; answers whether it was freed. */
+  /**
+   * Removes a member unless it has since reconnected at another location. Returns whether the member was
+   * removed.
+   */
   stand(code: string, left: MemberLeft, at: Seat['at']): boolean {
     const room = this.#rooms.get(code);
     if (room?.seats.get(left.nodeId)?.at !== at) return false;
@@ -109,7 +136,7 @@ export class Rooms {
     return true;
   }
 
-  /** These claims are all that another server has. */
+  /** Replaces all memberships on another server with `claims`. */
   replaceSeatsAt(server: string, claims: readonly Claim[]): void {
     const keyOf = ({ code, member }: Claim) => `${code} ${member.nodeId}`;
     const kept = new Set(claims.map(keyOf));
@@ -120,7 +147,7 @@ export class Rooms {
     for (const claim of claims) this.sit(claim, server);
   }
 
-  /** Forgets all rooms; whoever stands up afterwards had no seat. */
+  /** Deletes all rooms without notifying clients. Later disconnections therefore emit no events. */
   clear(): void {
     for (const code of this.#rooms.keys()) this.#forget(code);
   }
@@ -144,7 +171,7 @@ export class Rooms {
   }
 }
 
-/** A room's members, in the order of joining. */
+/** Returns a room's members in the order in which they joined. */
 export function membersOf({ seats }: Room): Member[] {
   const claims = [...seats.values()].map(({ claim }) => claim);
   return claims.sort((a, b) => a.firstTakenAt - b.firstTakenAt).map(({ member }) => member);

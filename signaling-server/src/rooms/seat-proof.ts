@@ -1,7 +1,10 @@
 import { createPublicKey, verify } from 'node:crypto';
 import { nodeIdOf, type SeatProof, seatStatement } from '@quorate/shared/wire';
 
-/** Whether who speaks on this connection has the node's key. */
+/**
+ * Whether `proof` is a valid signature of this connection's id, made with the key from which `nodeId` is
+ * derived.
+ */
 export function isOwnSeat(nodeId: string, proof: SeatProof | undefined, connection: string): boolean {
   if (proof === undefined) return false;
   const publicKey = Buffer.from(proof.publicKey, 'hex');

@@ -1,9 +1,10 @@
 /*
- * The words of room codes: short, known to most people, kindly meant, and hard to mistake when read aloud. No word has a
- * twin of the same sound (bear and bare), none is one letter from another of its list, none is in both lists.
+ * Word lists for room codes. The words are short, familiar, inoffensive and easy to distinguish when read
+ * aloud. There are no homophones (bear and bare), no two words in a list differ by one letter, and no word is
+ * in both lists.
  */
 
-/** Plants, food, weather, stones, moods. */
+/** Choices for the first word of a room code: plants, food, weather, minerals and moods. */
 export const firstWords: readonly string[] = `
   acorn almond alpine amber apricot aqua arctic aspen atomic autumn azure bagel bamboo banana basil birch
   biscuit bluebell breeze bright broccoli bronze brook bubble burrito butter cabbage cactus candy canyon
@@ -30,7 +31,7 @@ export const firstWords: readonly string[] = `
   .trim()
   .split(/\s+/);
 
-/** Animals and things. */
+/** Choices for the second word of a room code: animals and objects. */
 export const secondWords: readonly string[] = `
   abacus airship album almanac alpaca anchor anteater antelope apron armchair atlas backpack badger bagpipe
   ballad balloon banjo barrel basket bathtub beacon beanbag bellows bicycle bison blanket bobbin bobcat

@@ -1,6 +1,9 @@
 import { connect } from 'node:net';
 
-/** Packets that a browser's WebSocket would not send: a text message for each, then bytes that are no frame at all. */
+/**
+ * Opens a WebSocket over raw TCP, sends each packet as a text frame, and then sends `garbage` without any
+ * framing.
+ */
 export function sendRaw(port: number, packets: readonly Uint8Array[], garbage: Uint8Array): Promise<void> {
   return new Promise((resolve, reject) => {
     const socket = connect(port, '127.0.0.1');
@@ -9,7 +12,7 @@ export function sendRaw(port: number, packets: readonly Uint8Array[], garbage: U
       if (begun) return;
       begun = true;
       for (const packet of packets) socket.write(textFrame(packet));
-      // `end` waits until all of it is written; the server may have closed by then.
+      // `end` waits until all data is written, and the server may close the connection before that.
       socket.end(garbage);
     });
     socket.on('error', (error: NodeJS.ErrnoException) => {
@@ -29,7 +32,10 @@ export function sendRaw(port: number, packets: readonly Uint8Array[], garbage: U
   });
 }
 
-/** A whole text message as RFC 6455, 5.2 frames it, masked by zeros; at most 65,535 bytes. */
+/**
+ * Encodes a text frame (RFC 6455, section 5.2) with an all-zero mask. The payload must not exceed 65,535
+ * bytes.
+ */
 function textFrame(payload: Uint8Array): Uint8Array {
   const { length } = payload;
   const head = length < 126 ? [0x81, 0x80 | length] : [0x81, 0xfe, length >> 8, length & 0xff];

@@ -16,7 +16,7 @@ import { createSignalingServer, type SignalingServer, type SignalingServerOption
 type SocketOptions = Parameters<typeof io>[1];
 type TabSocket = Socket<ServerToClientEvents, ClientToServerEvents>;
 
-/** A bare connection that notes what it is told. */
+/** A minimal signaling client for tests that records the events it receives. */
 export type Tab = {
   readonly nodeId: string;
   readonly socket: TabSocket;
@@ -25,7 +25,7 @@ export type Tab = {
   readonly joined: Member[];
   readonly left: MemberLeft[];
   readonly refused: Refusal[];
-  /** Sends whatever it is given, like a tab that follows no schema. */
+  /** Sends an arbitrary event without validation and resolves to the server's acknowledgement. */
   readonly say: (event: string, ...payload: unknown[]) => Promise<unknown>;
 };
 
@@ -61,7 +61,7 @@ export function createSocket(
   return socket;
 }
 
-/** Resolves when welcomed, rejects with what the server said instead. */
+/** Resolves when the socket connects, or rejects with the server's connection error. */
 export function connected(socket: TabSocket): Promise<void> {
   return new Promise((resolve, reject) => {
     socket.once('connect', resolve);
@@ -83,7 +83,7 @@ export async function openTab(
     joined: [],
     left: [],
     refused: [],
-    // The types forbid the very messages that the tests are about.
+    // The cast lets tests send messages that the event types forbid.
     say: (event, ...payload) =>
       (socket as Socket).timeout(5000).emitWithAck(event, ...payload) as Promise<unknown>,
   };
@@ -96,7 +96,7 @@ export async function openTab(
   return tab;
 }
 
-/** A room of these tabs, the first of which opened it. */
+/** Opens a room as `first` and joins it with one tab for each of `others`. */
 export async function openRoom(
   server: Pick<SignalingServer, 'url'>,
   first: string,
@@ -115,32 +115,34 @@ export async function openRoom(
   return { code: answer.code, tabs };
 }
 
-/** What a tab is told that opens a room at this address. */
+/** Opens a room on the server at `url` and returns the ICE servers in the reply. */
 export async function iceServersAt(url: string): Promise<readonly IceServer[]> {
   const answer = await createSocket(url).emitWithAck('open', { name: 'ann', nodeId: nodeIdOf('ann') });
   if (!answer.ok) throw new Error(answer.error.message);
   return answer.iceServers;
 }
 
-/** An answer that has arrived after everything that the server told this tab before. */
+/** Makes a round trip to the server, so that all events sent to this tab earlier have arrived. */
 export async function settled(tab: Tab): Promise<void> {
-  await tab.say('leave', 'no object, so it is refused and nothing changes');
+  await tab.say('leave', 'an invalid payload, so the request has no effect');
 }
 
-/** Makes a tab read no more from its WebSocket, until the function that is answered is called. */
+/** Stops a tab from reading its WebSocket. Returns a function that resumes reading. */
 export function stall(tab: Tab | undefined): () => void {
   const ws: { pause(): void; resume(): void } = Reflect.get(tab?.socket.io.engine.transport ?? {}, 'ws');
   ws.pause();
   return () => ws.resume();
 }
 
-/** One sample of /metrics, by its name and labels; 0 where there is none yet. */
+/** Reads one sample from /metrics by name and labels. Resolves to 0 if the sample is absent. */
 export async function metric({ url }: Pick<SignalingServer, 'url'>, name: string): Promise<number> {
   const lines = (await (await fetch(`${url}/metrics`)).text()).split('\n');
   return Number(lines.find((line) => line.startsWith(`${name} `))?.slice(name.length) ?? 0);
 }
 
-/** Waits until `expectation` throws no more; generous, since a busy machine is no failure. */
+/**
+ * Retries `expectation` until it stops throwing. The timeout is long so that tests pass on a busy machine.
+ */
 export function eventually(expectation: () => void | Promise<void>): Promise<void> {
   return vi.waitFor(expectation, { timeout: 15_000, interval: 10 });
 }

@@ -1,6 +1,6 @@
 import type { TabInfo } from '../types.js';
 
-/** A tab that is here, linked and awake, as tests tell of one. */
+/** Creates a `TabInfo` for tests. By default the tab is present, directly linked and visible. */
 export function tab(id: string, change: Partial<TabInfo> = {}): TabInfo {
   return {
     id,

@@ -2,12 +2,15 @@ import { type PaxosMessage, type PaxosState, paxos } from '@quorate/shared/conse
 import { assert, type NodeId } from '@quorate/shared/core';
 import { Cluster, you } from '../cluster.js';
 
-/** So patient that nobody tries twice while a scene is played. */
+/** Timeouts long enough that no proposer retries during a scenario. */
 const options = { retryMs: 5_000, backoffMs: 1_000, askMs: 2_000 };
-/** A word's way through its client and both phases. */
+/** Time for a proposal to pass through the client and both Paxos phases. */
 const proposedWithinMs = 20;
 
-/** The promises that your node has got of others, and what its Process has proposed with the last of them. */
+/**
+ * The promises that the learner's node received from other nodes, and the Accept message that it sent in
+ * response.
+ */
 export type Proposed = {
   readonly promises: readonly (Extract<PaxosMessage, { type: 'promise' }> & { readonly from: NodeId })[];
   readonly accept: Extract<PaxosMessage, { type: 'accept' }>;
@@ -22,13 +25,13 @@ export class PaxosCluster<Seen> extends Cluster<PaxosState, PaxosMessage, Seen> 
     return this.open(seed, options);
   }
 
-  /** Takes a number above all that it has heard of, and comes as far as it can. */
+  /** Makes a node propose a value with a new ballot, and runs as far as the held messages allow. */
   async propose(node: NodeId, word: string): Promise<void> {
     this.stage.give(node, 'propose', word, () => undefined);
     await this.pass(proposedWithinMs);
   }
 
-  /** Your node wants this word, and comes as far as to propose one. */
+  /** Makes the learner's node propose a value, and captures its promises and the resulting Accept message. */
   async proposeYours(word: string): Promise<Proposed> {
     const delivered = await this.watch(() => this.propose(you, word));
     const promises = delivered.flatMap(({ from, message }) =>
@@ -39,7 +42,7 @@ export class PaxosCluster<Seen> extends Cluster<PaxosState, PaxosMessage, Seen> 
       .flatMap((effect) =>
         effect.type === 'send' && effect.message.type === 'accept' ? [effect.message] : [],
       );
-    assert(accept !== undefined, 'a scene brings you enough promises');
+    assert(accept !== undefined, "the learner's node must receive a quorum of promises");
     return { promises, accept };
   }
 }

@@ -3,12 +3,12 @@ import type { NodeId } from '@quorate/shared/core';
 import { type Arrival, you } from '../cluster.js';
 import type { PaxosCluster, Proposed } from './paxos-cluster.js';
 
-/** Four nodes beside yours. */
+/** The four nodes other than the learner's. */
 export type Cast = readonly [a: NodeId, b: NodeId, c: NodeId, d: NodeId];
 
 /**
- * Brings a message to your node that a student should think about, and answers with it. Nobody has proposed anything before, and nothing is
- * chosen: that takes three, and nobody's word comes to more than your node.
+ * Drives a fresh cluster until a message of interest reaches the learner's node, and returns that message. No
+ * value is ever chosen, because no proposal reaches a quorum of three acceptors.
  */
 type Scene = <Seen>(
   cluster: PaxosCluster<Seen>,
@@ -16,7 +16,10 @@ type Scene = <Seen>(
   words: readonly [string, string, string],
 ) => Promise<Arrival<PaxosMessage, Seen>>;
 
-/** Where the answer of Paxos is yes. Each is a reason of its own, and names its text. */
+/**
+ * Scenarios in which the learner's node promises or accepts. Each key names the explanation in the UI
+ * strings.
+ */
 export const accepted = {
   newerNumber: async (cluster, [a, b, c, d], [first, second]) => {
     await cluster.post('hold', 'Accept', a, you, b, c, d);
@@ -41,14 +44,14 @@ export const accepted = {
   otherWord: async (cluster, [a, b, c, d], [first, second]) => {
     await cluster.post('hold', 'Accept', a, b, c, d);
     await cluster.propose(a, first);
-    // Whoever has accepted the word would tell of it.
+    // Keep the Prepare from the nodes that accepted the first value, because they would report it.
     await cluster.post('hold', 'Prepare', b, you, a);
     await cluster.post('hold', 'Accept', b, a, c, d);
     return cluster.heard('accept', b, () => cluster.propose(b, second));
   },
 } as const satisfies { readonly [name: string]: Scene };
 
-/** Where it is no. */
+/** Scenarios in which the learner's node rejects the request. */
 export const refused = {
   lateNumber: async (cluster, [a, b, c, d], [first, second]) => {
     await cluster.post('hold', 'Prepare', a, you);
@@ -86,7 +89,10 @@ export const refused = {
   },
 } as const satisfies { readonly [name: string]: Scene };
 
-/** Where the answer is a word: two have each accepted their own, and their promises make your majority. You want the third. */
+/**
+ * The scenario in which the learner is the proposer and must pick the value. Two acceptors report different
+ * accepted values in their promises, while the learner's node wants a third value.
+ */
 export async function highestWord<Seen>(
   cluster: PaxosCluster<Seen>,
   [a, b, c, d]: Cast,
@@ -95,7 +101,7 @@ export async function highestWord<Seen>(
   await cluster.post('hold', 'Accept', a, you, b, c, d);
   await cluster.post('hold', 'Accept', b, you, a, c, d);
   await cluster.post('hold', 'Accept', you, a, b, c, d);
-  // Whoever has accepted the first word would tell of it.
+  // Keep the Prepare from the node that accepted the first value, because it would report it.
   await cluster.post('hold', 'Prepare', b, a);
   await cluster.post('hold', 'Prepare', you, c, d);
   await cluster.propose(a, first);
@@ -105,7 +111,7 @@ export async function highestWord<Seen>(
 
 export const scenes = { ...accepted, ...refused };
 
-/** The phase of Paxos whose rule decides a scene. */
+/** The Paxos rule that determines the answer in each scenario. */
 export const ruleOf = {
   newerNumber: 'promise',
   tellsWord: 'promise',

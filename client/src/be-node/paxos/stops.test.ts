@@ -4,12 +4,12 @@ import { type PaxosStop, playPaxos } from './stops.js';
 
 const seeds = process.env['QUORATE_FULL'] === '1' ? 100 : 8;
 
-/** What Paxos's rules say, from nothing but what somebody sees: phases 1b and 2b. */
+/** Derives the answer from the displayed information alone, using the rules of Paxos phases 1b and 2b. */
 function answerOf({ known, asked }: PaxosStop): PaxosStop['answer'] {
   return asked.number < known.promised ? 'no' : 'yes';
 }
 
-it('asks eight things where words are to be agreed on, each another, and half of the answers are no', {
+it('generates eight distinct Paxos questions, four of them rejections, whose answers follow the protocol’s rules', {
   timeout: 600_000,
 }, async () => {
   for (let seed = 1; seed <= seeds; seed++) {
@@ -28,7 +28,7 @@ it('asks eight things where words are to be agreed on, each another, and half of
       const { scene, answer, known, asked } = stop;
       expect([seed, scene, answer]).toEqual([seed, scene, scene in refused ? 'no' : 'yes']);
       expect([seed, scene, answerOf(stop)]).toEqual([seed, scene, answer]);
-      // Sentences name the word that was accepted.
+      // The explanations of these scenarios refer to the accepted value.
       if (scene === 'tellsWord') expect(known.accepted).not.toBeNull();
       if (scene === 'otherWord') expect(known.accepted?.word).not.toBe(asked.word);
       if (scene === 'sameWord') expect(known.accepted?.word).toBe(asked.word);

@@ -7,35 +7,38 @@ import { accepted, highestWord, refused, ruleOf, scenes } from './scenes.js';
 
 const wordLengthMax = 40;
 
-/** A message that reaches your node where a word is to be agreed on, and what Paxos has answered. */
+/** A quiz question in which the learner's node, as an acceptor, receives a Prepare or Accept message. */
 export type PaxosStop = {
   readonly protocol: 'paxos';
   readonly scene: keyof typeof scenes;
   readonly rule: (typeof ruleOf)[PaxosStop['scene']];
-  /** `promised`: nothing below this number is accepted; 0: nothing was promised. */
+  /** The acceptor's state. `promised` is the highest ballot that it has promised, or 0 if none. */
   readonly known: {
     readonly promised: number;
     readonly accepted: { readonly number: number; readonly word: string } | null;
   };
-  /** `word` null: it wants a promise first. */
+  /** The request. Its value is null for a Prepare message. */
   readonly asked: { readonly from: string; readonly number: number; readonly word: string | null };
   readonly answer: 'yes' | 'no';
 };
 
-/** Your node has its third promise, and which word Paxos has proposed then. */
+/**
+ * A quiz question in which the learner's node, as a proposer with a quorum of promises, must pick the value
+ * to propose.
+ */
 export type WordStop = {
   readonly protocol: 'paxos';
   readonly scene: 'highestWord';
   readonly rule: 'propose';
-  /** What you would like to propose. */
+  /** The value that the proposer originally wanted. */
   readonly wanted: string;
   readonly number: number;
-  /** What those have accepted whose promises make a majority with yours. */
+  /** The previously accepted proposals reported in the other nodes' promises. */
   readonly told: readonly { readonly from: string; readonly number: number; readonly word: string }[];
   readonly answer: string;
 };
 
-/** Has words be agreed on, one time after the other, and answers with a moment of each at which your node is asked. */
+/** Generates a Paxos quiz by running each sampled scenario in a fresh cluster. */
 export async function playPaxos(seed: number): Promise<readonly (PaxosStop | WordStop)[]> {
   const random = seedRandom(seed, 'be-node');
   const nextWord = drawWords(random);
@@ -45,7 +48,7 @@ export async function playPaxos(seed: number): Promise<readonly (PaxosStop | Wor
     const cluster = new PaxosCluster(knownTo);
     await cluster.begin(seed);
     const [a, b, c, d] = shuffled(random, cluster.others);
-    assert(a !== undefined && b !== undefined && c !== undefined && d !== undefined, 'there are five nodes');
+    assert(a !== undefined && b !== undefined && c !== undefined && d !== undefined, 'expected five nodes');
     const words = [nextWord(), nextWord(), nextWord()] as const;
     if (scene === 'highestWord') {
       stops.push(wordStop(words[2], await highestWord(cluster, [a, b, c, d], words)));
@@ -53,7 +56,7 @@ export async function playPaxos(seed: number): Promise<readonly (PaxosStop | Wor
     }
     const arrival = await scenes[scene](cluster, [a, b, c, d], words);
     const { from, message, seen: known, answer } = arrival;
-    assert(message.type === 'prepare' || message.type === 'accept', 'a scene brings something to decide');
+    assert(message.type === 'prepare' || message.type === 'accept', 'a scenario must deliver a Prepare or Accept message');
     const word = message.type === 'accept' ? wordOf(message.value) : null;
     const asked = { from, number: message.ballot, word };
     stops.push({ protocol: 'paxos', scene, rule: ruleOf[scene], known, asked, answer });
@@ -66,7 +69,7 @@ function wordStop(wanted: string, { promises, accept }: Proposed): WordStop {
     .flatMap(({ from, accepted }) =>
       accepted === null ? [] : [{ from, number: accepted.ballot, word: wordOf(accepted.value) }],
     )
-    // Their order must not give the answer away.
+    // Sort by node, so that the order does not reveal the answer.
     .sort((one, other) => one.from.localeCompare(other.from));
   const answer = wordOf(accept.value);
   return {

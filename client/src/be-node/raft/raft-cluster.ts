@@ -3,7 +3,7 @@ import { assert, type NodeId } from '@quorate/shared/core';
 import { decodeOperation, encodeSaid } from '@quorate/shared/store';
 import { Cluster, you } from '../cluster.js';
 
-/** Raft as its paper has it, and so patient that nothing happens by itself while a scene is played. */
+/** Basic Raft as in the paper, with timeouts long enough that no timer fires during a scenario. */
 const options = {
   preVote: false,
   checkQuorum: false,
@@ -11,9 +11,9 @@ const options = {
   electionTimeoutMaxMs: 60_000,
   heartbeatMs: 10_000,
 };
-/** An election that succeeds, and some heartbeats. */
+/** Time for one successful election and a few heartbeats. */
 const calmMs = 100_000;
-/** A word's way through its client to all logs. */
+/** Time for a command to pass through the client and reach every log. */
 const heardWithinMs = 20;
 
 export class RaftCluster<Seen> extends Cluster<RaftState, RaftMessage, Seen> {
@@ -25,20 +25,23 @@ export class RaftCluster<Seen> extends Cluster<RaftState, RaftMessage, Seen> {
     return this.open(seed, options);
   }
 
-  /** Its patience ends: it asks for votes. */
+  /** Fires a node's election timer, so that it requests votes. */
   async stand(node: NodeId): Promise<void> {
     await this.stage.act({ type: 'fire', node, timer: 'election' });
   }
 
-  /** Says something to all, one word after the other. Those hear it who can. */
+  /** Submits commands at a node, in order, and lets them replicate as far as the cuts allow. */
   async say(node: NodeId, ...words: readonly string[]): Promise<void> {
-    // Nobody waits for the answers here: its client does, and asks again.
+    // Results are ignored. The node's client retries on its own.
     for (const word of words)
       this.stage.request(node, decodeOperation(encodeSaid(node, word)), () => undefined);
     await this.pass(heardWithinMs);
   }
 
-  /** All links work, and so much time passes that somebody else leads, all logs are the same, and nobody waits for anything. */
+  /**
+   * Heals the network and runs until all logs match and a node other than the learner's is the leader.
+   * Returns that leader.
+   */
   async calm(): Promise<NodeId> {
     await this.cut();
     await this.stage.act({ type: 'release', filter: { kinds: [], from: null, to: null } });
@@ -50,20 +53,20 @@ export class RaftCluster<Seen> extends Cluster<RaftState, RaftMessage, Seen> {
     return other;
   }
 
-  /** It wins an election. */
+  /** Starts an election at a node and asserts that it wins. */
   async elect(node: NodeId): Promise<void> {
     await this.stand(node);
     await this.settle();
-    assert(this.#leader === node, 'who is elected leads');
+    assert(this.#leader === node, 'the candidate must win the election');
   }
 
   #observed(node: NodeId) {
     const { observation } = this.stage.look(node);
-    assert(observation !== null, 'nobody crashes here');
+    assert(observation !== null, 'no node may crash in a quiz');
     return observation;
   }
 
-  /** Of several the newest. */
+  /** The leader with the highest term, or null if there is no leader. */
   get #leader(): NodeId | null {
     const leaders = this.nodes.filter((node) => this.#observed(node).role === 'leader');
     return leaders.sort((a, b) => this.#observed(a).reign - this.#observed(b).reign).at(-1) ?? null;

@@ -3,12 +3,12 @@ import type { NodeId } from '@quorate/shared/core';
 import { type Arrival, you } from '../cluster.js';
 import type { RaftCluster } from './raft-cluster.js';
 
-/** Who plays in a scene beside you: who leads as it begins, and three others. */
+/** The nodes other than the learner's: the leader at the start of the scenario, and three followers. */
 export type Cast = readonly [leader: NodeId, a: NodeId, b: NodeId, c: NodeId];
 
 /**
- * Brings a message to your node that a student should think about, and answers with it. All is calm before, and words are there
- * to be said.
+ * Drives a stable cluster until a message of interest reaches the learner's node, and returns that message.
+ * `words` are commands that the scenario may submit.
  */
 type Scene = <Seen>(
   cluster: RaftCluster<Seen>,
@@ -18,11 +18,14 @@ type Scene = <Seen>(
 
 const to = (others: readonly NodeId[], from: NodeId) => others.map((other) => [from, other] as const);
 
-/** Neither hears the other. */
+/** Returns the links in both directions between `node` and each of `others`. */
 const apart = (node: NodeId, others: readonly NodeId[]) =>
   others.flatMap((other) => [[node, other] as const, [other, node] as const]);
 
-/** Where Raft's answer is yes. Each is a reason of its own, and names its text. */
+/**
+ * Scenarios in which the learner's node grants the vote or accepts the entries. Each key names the
+ * explanation in the UI strings.
+ */
 export const accepted = {
   newTerm: (cluster, [, a]) => cluster.heard('requestVote', a, () => cluster.stand(a)),
 
@@ -74,7 +77,7 @@ export const accepted = {
   },
 } as const satisfies { readonly [name: string]: Scene };
 
-/** Where it is no. */
+/** Scenarios in which the learner's node rejects the request. */
 export const refused = {
   lateRequest: async (cluster, [leader, a, b, c]) => {
     const [fromA, fromB] = [to([leader, b, c], a), to([leader, a, c], b)];
@@ -109,7 +112,7 @@ export const refused = {
     await cluster.cut(...apart(leader, [a, b, c, you]));
     await cluster.say(leader, ...words);
     await cluster.elect(a);
-    // It learns of the new term, and not of the new leader's log.
+    // The old leader learns the new term but does not receive the new leader's entries.
     await cluster.cut(...apart(leader, [a, c, you]));
     await cluster.post('hold', 'AppendEntries', b, leader);
     await cluster.elect(b);
@@ -143,7 +146,7 @@ export const refused = {
 
 export const scenes = { ...accepted, ...refused };
 
-/** The rule of Raft's paper that decides a scene. */
+/** The rule from the Raft paper that determines the answer in each scenario. */
 export const ruleOf = {
   newTerm: 'one-vote',
   askedTwice: 'one-vote',

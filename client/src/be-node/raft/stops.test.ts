@@ -4,7 +4,10 @@ import { playRaft, type RaftStop } from './stops.js';
 
 const seeds = process.env['QUORATE_FULL'] === '1' ? 100 : 8;
 
-/** What Raft's rules say, from nothing but what somebody sees: the paper's Figure 2, receiver's side. */
+/**
+ * Derives the answer from the displayed information alone, using the receiver rules in Figure 2 of the Raft
+ * paper.
+ */
 function answerOf({ known, asked }: RaftStop): RaftStop['answer'] {
   const { term, votedFor, log } = known;
   if (asked.term < term) return 'no';
@@ -18,8 +21,8 @@ function answerOf({ known, asked }: RaftStop): RaftStop['answer'] {
   return last.term > mine.term || (last.term === mine.term && last.index >= mine.index) ? 'yes' : 'no';
 }
 
-describe('a run of Raft that stops at your node', () => {
-  it('asks eight things, each another, and half of the answers are no', { timeout: 600_000 }, async () => {
+describe('generateRaftQuiz', () => {
+  it('generates eight distinct questions, four of them rejections, whose answers follow Figure 2 of the paper', { timeout: 600_000 }, async () => {
     const met = new Set<string>();
     for (let seed = 1; seed <= seeds; seed++) {
       const stops = await playRaft(seed);
@@ -33,18 +36,18 @@ describe('a run of Raft that stops at your node', () => {
           stop.scene,
           stop.scene in refused ? 'no' : 'yes',
         ]);
-        // What says nothing is a new leader's first entry, and is shown as such.
+        // Only the first entry of a term may lack a value, because the UI labels it as a leader's no-op.
         const { log } = stop.known;
         for (const [i, entry] of log.entries())
           if (entry.word === null && i >= log.length - 5) expect(log[i - 1]?.term).toBeLessThan(entry.term);
-        // All that it takes is on the screen.
+        // The displayed information must be enough to derive the answer.
         expect([seed, stop.scene, answerOf(stop)]).toEqual([seed, stop.scene, stop.answer]);
       }
     }
     expect(met).toEqual(new Set(Object.keys({ ...accepted, ...refused })));
   });
 
-  it('is the same for equal seeds', async () => {
+  it('generates the same questions for the same seed', async () => {
     expect(await playRaft(7)).toEqual(await playRaft(7));
   });
 });

@@ -6,30 +6,33 @@ import { drawScenes, drawWords } from '../draw.js';
 import { RaftCluster } from './raft-cluster.js';
 import { accepted, refused, ruleOf, scenes } from './scenes.js';
 
-/** `word` null: a new leader's first entry, which says nothing. */
+/** A log entry as the quiz shows it. Its value is null for the no-op entry of a new leader. */
 type Entry = { readonly index: number; readonly term: number; readonly word: string | null };
 
-/** What your node knows as a message comes. */
+/** The state of the learner's node when the message arrives. */
 type Known = {
   readonly term: number;
-  /** In this term. */
+  /** The candidate that the node voted for in the current term. */
   readonly votedFor: NodeId | null;
   readonly leads: boolean;
-  /** The newest of its log. */
+  /** The most recent entries of the node's log. */
   readonly log: readonly Entry[];
 };
 
-/** A message that wants your vote, or that you write entries down. */
+/** A RequestVote or AppendEntries message as the quiz shows it. */
 type Asked = {
   readonly wants: 'vote' | 'entries';
   readonly from: NodeId;
   readonly term: number;
-  /** Where the sender's log ends, or the entry before those that it sends. */
+  /**
+   * The candidate's last log entry for RequestVote, or the entry that precedes the new ones for
+   * AppendEntries.
+   */
   readonly last: { readonly index: number; readonly term: number };
   readonly entries: readonly Entry[];
 };
 
-/** A message at your node whose answer is a decision, and what the protocol has answered. */
+/** A Raft quiz question: the node's state, the request that it receives, and the protocol's real answer. */
 export type RaftStop = {
   readonly protocol: 'raft';
   readonly scene: keyof typeof scenes;
@@ -39,17 +42,19 @@ export type RaftStop = {
   readonly answer: 'yes' | 'no';
 };
 
-/** So much of the log is remembered. */
+/** Maximum number of log entries included in a question. */
 const entriesMax = 8;
 
-/** Plays a run of Raft, the same for equal seeds, and answers with the moments at which it stops at your node. */
+/**
+ * Generates a Raft quiz by running sampled scenarios in one cluster. The same seed gives the same questions.
+ */
 export async function playRaft(seed: number): Promise<readonly RaftStop[]> {
   const random = seedRandom(seed, 'be-node');
   const nextWord = drawWords(random);
   const cluster = new RaftCluster(knownTo);
   await cluster.begin(seed);
   await cluster.calm();
-  // Who has said something once has a session, and can go on when it is alone.
+  // Open a session for every node, so that it can later append commands while partitioned.
   for (const node of [...cluster.others, ...cluster.others]) await cluster.say(node, nextWord());
   const stops: RaftStop[] = [];
   for (const scene of drawScenes<RaftStop['scene']>(random, accepted, refused)) {
@@ -58,7 +63,7 @@ export async function playRaft(seed: number): Promise<readonly RaftStop[]> {
       random,
       cluster.others.filter((node) => node !== leader),
     );
-    assert(a !== undefined && b !== undefined && c !== undefined, 'there are five nodes');
+    assert(a !== undefined && b !== undefined && c !== undefined, 'expected five nodes');
     await cluster.say(leader, nextWord(), nextWord());
     const arrival = await scenes[scene](cluster, [leader, a, b, c], [nextWord(), nextWord(), nextWord()]);
     stops.push({
@@ -103,6 +108,6 @@ function askedBy({ from, message }: Arrival<RaftMessage, Known>): Asked {
       return { wants: 'entries', from, term, last, entries: entriesFrom(index + 1, [...entries]) };
     }
     default:
-      throw new RangeError(`a ${message.type} leaves nothing to decide`);
+      throw new RangeError(`a ${message.type} message cannot be used as a quiz question`);
   }
 }

@@ -1,6 +1,6 @@
 import { Attempt, beginningOf, type ExerciseName, exercises, type Verdict } from '../index.js';
 
-/** One way to solve each, whoever tries it: the moves by their names. */
+/** One solution for each challenge, as move names. It works for every student's variant. */
 export const solutions: { readonly [Name in ExerciseName]: readonly string[] } = {
   halfTheClass: ['cutHalf', 'saysHello', 'crash'],
   adaWins: ['stands', 'slowRival', 'goOn'],
@@ -23,7 +23,7 @@ export const solutions: { readonly [Name in ExerciseName]: readonly string[] } =
   twoTruths: ['openAgain', 'leaderLies', 'otherLies', 'twoWords'],
 };
 
-/** What does not solve it, and what the page says of it. */
+/** Move sequences that do not solve each challenge, as `[verdict, explanation key, ...move names]`. */
 export const failures: {
   readonly [Name in ExerciseName]: readonly (readonly [string, string, ...string[]])[];
 } = {
@@ -86,10 +86,10 @@ export const failures: {
   ],
 };
 
-/** These tell how things stand: nothing has happened that could be shown once more. */
+/** Explanation keys that describe a state rather than an event, so their verdicts have no decisive event. */
 export const withoutMoment: ReadonlySet<string> = new Set(['isDown', 'twoLie']);
 
-/** What somebody's class comes to by these moves. */
+/** Plays the named moves in a student's variant of a challenge and returns the verdict. */
 export async function comesTo(
   name: ExerciseName,
   moves: readonly string[],

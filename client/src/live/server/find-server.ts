@@ -2,18 +2,18 @@ import { type ServerConfig, ServerConfigSchema, signalingVersion } from '@quorat
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 
-/** The signaling server of a page. */
+/** The location and configuration of the signaling server that a page uses. */
 export type Server = {
   /** Base URL, with a trailing slash: `https://school.example/quorate/`. */
   readonly url: string;
-  /** Null if the server has not responded. */
+  /** The server's configuration, or null if the server has not responded. */
   readonly config: ServerConfig | null;
 };
 
-/** The `config.json` of a static copy of the page. */
+/** The `config.json` of a statically hosted client, which names its signaling server. */
 const CopyConfigSchema = v.object({ server: v.string() });
 
-/** Requests to a machine that is switched off are not refused, so they need a timeout. */
+/** Requests to a machine that is switched off hang instead of failing, so they need a timeout. */
 const defaultTimeoutMs = 8_000;
 
 /** Returns an http or https URL with a trailing slash and without query, or null for any other text. */
@@ -37,7 +37,7 @@ async function fetchJson(
     const json = v.safeParse(v.pipe(v.string(), v.parseJson()), text);
     return { status: response.status, json: json.success ? json.output : null };
   } catch (cause) {
-    console.warn(`${url.origin} does not answer:`, cause);
+    console.warn(`${url.origin} did not respond:`, cause);
     return null;
   }
 }
@@ -52,22 +52,23 @@ export async function fetchConfig(url: string): Promise<ServerConfig | null> {
   return parseConfig((await fetchJson(new URL('config.json', url)))?.json);
 }
 
-/** Checks that a static copy can use the server that it names. */
+/** Checks that a statically hosted client can use the server named in its configuration. */
 async function checkRemoteServer(url: string): Promise<Server> {
   if (location.protocol === 'https:' && url.startsWith('http:'))
-    throw new QuorateError('no-server', `A page that came by https can’t use ${url}: it needs https, too.`);
+    throw new QuorateError('no-server', `An HTTPS page cannot use ${url}: the server needs HTTPS too.`);
   const response = await fetchJson(new URL('config.json', url));
   if (response?.status === 403)
-    throw new QuorateError('no-server', `${url} has to be started with --origin ${location.origin}.`);
+    throw new QuorateError('no-server', `${url} must be started with --origin ${location.origin}.`);
   const config = parseConfig(response?.json);
   if (config !== null && config.version !== signalingVersion)
-    throw new QuorateError('no-server', `${url} runs another version of Quorate: copy its page again.`);
+    throw new QuorateError('no-server', `${url} runs a different version of Quorate. Copy the client files from it again.`);
   return { url, config };
 }
 
 /**
- * Finds this page's server from the `config.json` in the client's folder. A signaling server generates that file itself; in a
- * static copy it names a server. Rejects if a copy is misconfigured, but not if the server is offline.
+ * Locates the signaling server from the `config.json` in the client's directory. A signaling server generates
+ * this file itself, while a statically hosted client has one that names a remote server. Rejects if that file
+ * is misconfigured, but not if the server is offline.
  */
 export async function findServer(
   folder = new URL('.', location.href),
@@ -80,6 +81,6 @@ export async function findServer(
   if (config !== null) return { url: folder.href, config };
   const url = v.is(CopyConfigSchema, response.json) ? parseBaseUrl(response.json.server) : null;
   if (url === null)
-    throw new QuorateError('no-server', `${file} has to say {"server": "https://quorate.school.example"}.`);
+    throw new QuorateError('no-server', `${file} must contain {"server": "https://quorate.school.example"}.`);
   return checkRemoteServer(url);
 }

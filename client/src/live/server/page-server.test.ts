@@ -57,7 +57,7 @@ it('follows a change of Wi-Fi, and keeps the last address while the server is of
   expect(pages.value).toEqual([hotspot]);
 });
 
-it('gets an address when the server was offline at first', async () => {
+it('obtains a LAN address once a server that was offline responds', async () => {
   const { pages } = await open(localhost);
   serve(localhost, wifi);
   await vi.advanceTimersByTimeAsync(3_000);
@@ -76,7 +76,7 @@ it('shares the chosen address with other tabs, and drops it when the server lose
   expect(projector.pages.value).toEqual([hotspot]);
 });
 
-it('follows the server’s order again after the user has chosen its first address', async () => {
+it('follows the server’s ranking again after the user chooses its top-ranked address', async () => {
   serve(localhost, wifi, cable);
   const lobby = await open(localhost);
   lobby.choose(cable);
@@ -87,7 +87,7 @@ it('follows the server’s order again after the user has chosen its first addre
 });
 
 it.each(['http://classroom.test:4813/', 'https://school.example/quorate/', 'http://127.example/'])(
-  'invites to %s and connects there, whatever addresses the server reports',
+  'uses the page’s own URL %s for invitations and signaling, ignoring the LAN addresses',
   async (folder) => {
     serve(folder, wifi);
     expect((await open(folder)).pages.value).toEqual([folder]);

@@ -7,12 +7,13 @@ import { fetchConfig, findServer } from './find-server.js';
 
 const choiceKey = 'quorate.invitation-address';
 const pollMs = 2_000;
-/** Long, because the first attempt may have timed out on a slow network. */
+/** Timeout for retries. It is long because the first attempt may have timed out on a slow network. */
 const retryTimeoutMs = 60_000;
 
 /**
- * Finds this page's signaling server, and tracks the URL that invitations use. A page invites to its own URL, unless it was
- * loaded from the server over loopback. Then it uses one of the server's LAN addresses, which change with the Wi-Fi.
+ * Locates this page's signaling server and tracks the URL to use in invitations. That is normally the page's
+ * own URL. If the page was loaded over loopback, it is one of the server's LAN addresses, which can change
+ * with the network.
  */
 export class PageServer {
   readonly #folder: URL;
@@ -20,9 +21,13 @@ export class PageServer {
   readonly #ranked = signal<readonly string[]>([]);
   readonly #chosen = signal(recall(choiceKey));
 
-  /** Resolves to the server's base URL once `signaling` has it; rejects as `findServer` does. */
+  /**
+   * Resolves to the server's base URL once it has been passed to `signaling`. Rejects if `findServer` does.
+   */
   readonly found: Promise<string>;
-  /** The server's LAN addresses, with the user's choice first. Empty if this page invites to its own URL. */
+  /**
+   * The server's LAN addresses, with the user's choice first. Empty if invitations use the page's own URL.
+   */
   readonly lanAddresses = computed(() => {
     const [ranked, chosen] = [this.#ranked.value, this.#chosen.value];
     return [...ranked.filter((url) => url === chosen), ...ranked.filter((url) => url !== chosen)];
@@ -47,14 +52,19 @@ export class PageServer {
     this.found.catch((cause: unknown) => console.warn(cause));
   }
 
-  /** Prefers one of `lanAddresses` in all tabs of this browser, whenever the server has that address. */
+  /**
+   * Makes all tabs of this browser prefer one of `lanAddresses`, for as long as the server has that address.
+   */
   choose(url: string): void {
-    // Choosing the server's own preference returns to following it.
+    // Choosing the server's top-ranked address clears the preference.
     remember(choiceKey, url === this.#ranked.peek()[0] ? null : url);
     this.#chosen.value = recall(choiceKey);
   }
 
-  /** Until `config.json` loads, the page assumes that its own origin is the server. A static copy must find out that it is not. */
+  /**
+   * Retries until `config.json` loads. Until then the page assumes that its own origin is the server, which
+   * is wrong for a statically hosted client.
+   */
   async #retry(signaling: Pick<Signaling, 'setUrl'>): Promise<void> {
     for (;;) {
       await new Promise((resolve) => setTimeout(resolve, pollMs));

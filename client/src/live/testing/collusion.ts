@@ -5,7 +5,7 @@ import type { VirtualTab } from '../../solo/virtual-tab.js';
 
 type Interlude = 'nothing' | 'commit' | 'view-change' | 'reload-host' | 'reload-colluders';
 
-/** One way in which a class brings a PBFT primary and a backup to collude. */
+/** The parameters of a test in which a PBFT primary and one backup start colluding. */
 export type Scenario = {
   readonly seed: number;
   /** Index of the colluding backup among the three backups. */
@@ -15,9 +15,12 @@ export type Scenario = {
   readonly before: Interlude;
   readonly between: Interlude;
   readonly after: Interlude;
-  /** The replica that the host makes Byzantine. The others choose it on their own tabs. */
+  /** The replica that the host makes Byzantine. Any other colluder enables the behaviour from its own tab. */
   readonly byHost: 'neither' | 'primary' | 'backup';
-  /** Index of the tab that submits the first command. Further commands come from the following tabs at the same time. */
+  /**
+   * Index of the tab that submits the first command. The following tabs submit the remaining commands
+   * concurrently.
+   */
   readonly submitter: number;
   readonly commands: number;
   readonly pace: number;
@@ -40,7 +43,10 @@ export function isViolated({ quorate }: VirtualTab): boolean {
   return quorate.safety()?.rules.find(({ rule }) => rule === 'agreement')?.verdict === 'broken';
 }
 
-/** Plays a scenario. Throws unless the two correct replicas diverge and no other tab lists a colluder. */
+/**
+ * Runs a collusion scenario. Asserts that the two correct replicas diverge, and that no tab knows of a
+ * colluder unless it is that colluder or configured it.
+ */
 export async function collusionTrial(scenario: Scenario): Promise<VirtualClass> {
   const { lesson, replicas } = await pbftClass(scenario.seed);
   const { host, tabs } = lesson;
@@ -71,7 +77,7 @@ export async function collusionTrial(scenario: Scenario): Promise<VirtualClass> 
     (host.quorate.safety()?.rules.find(({ rule }) => rule === 'agreement')?.breaks ?? []).some(
       ({ sides }) => sides.filter(({ nodes }) => nodes.some((node) => correct.includes(node))).length === 2,
     );
-  // Promises only advance between calls of `answer`.
+  // Pending promises make progress only during `waitFor`.
   for (let waitedMs = 0; waitedMs < 3_000 / scenario.pace && !areCorrectApart(); waitedMs += 100) {
     await lesson.answer(Promise.resolve());
     lesson.advance(100);

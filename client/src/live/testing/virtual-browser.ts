@@ -2,10 +2,13 @@ import { vi } from 'vitest';
 
 const turnMs = 100;
 const turnsMax = 600;
-/** The browser's own turns, which no virtual time holds up. */
+/** The real `setImmediate`, captured before fake timers replace it. */
 const { setImmediate: nextTurn } = globalThis;
 
-/** As much of a browser as a screen without elements needs, in virtual time. Answers with what ends it. */
+/**
+ * Stubs the browser globals that the screen models need and installs fake timers. Returns a function that
+ * restores them.
+ */
 export function virtualBrowser(hash = ''): () => void {
   vi.useFakeTimers();
   vi.stubGlobal('location', { hash });
@@ -18,7 +21,7 @@ export function virtualBrowser(hash = ''): () => void {
   };
 }
 
-/** Lets time pass until `look` finds something. */
+/** Advances fake time until `look` returns a value, and returns it. Throws after one virtual minute. */
 export async function soon<Found>(
   what: string,
   look: () => Found | null | undefined | false,
@@ -29,5 +32,5 @@ export async function soon<Found>(
     vi.advanceTimersByTime(turnMs);
     await new Promise((resolve) => nextTurn(resolve));
   }
-  throw new Error(`it did not come to this: ${what}`);
+  throw new Error(`timed out waiting until ${what}`);
 }

@@ -4,16 +4,19 @@ import type { PathMesh } from '../types.js';
 
 const SECRET_BITS = 256;
 
-/** The relay's mesh, with the browser's keys. */
+/** Creates the relay mesh, using the browser's cryptography for key agreement. */
 export function createBrowserRelay(options: Omit<RelayMeshOptions, 'newKeyShare'>): PathMesh {
   return createRelayMesh({ ...options, newKeyShare: browserKeyShares() });
 }
 
-/** Fresh X25519 keys: by WebCrypto where it knows the curve, else by noble, which is loaded from now on. */
+/**
+ * Returns a factory for ephemeral X25519 keys. It uses WebCrypto if the curve is supported, and otherwise
+ * starts loading the noble library.
+ */
 function browserKeyShares(): KeyShareFactory {
   const maker = byWebCrypto().then(
     () => byWebCrypto,
-    // Plain http has no WebCrypto, and older browsers lack the curve.
+    // WebCrypto is unavailable over plain HTTP, and older browsers lack X25519.
     async () => (await import('./noble-key-share.js')).byNoble,
   );
   maker.catch(warn);
@@ -26,7 +29,7 @@ function browserKeyShares(): KeyShareFactory {
 
 async function byWebCrypto(): Promise<KeyShare> {
   const pair = await crypto.subtle.generateKey('X25519', false, ['deriveBits']);
-  if (!('privateKey' in pair)) throw new TypeError('X25519 keys come in pairs');
+  if (!('privateKey' in pair)) throw new TypeError('expected an X25519 key pair');
   const agree = async (otherKey: Uint8Array): Promise<Uint8Array> => {
     const other = await crypto.subtle.importKey('raw', otherKey.slice(), 'X25519', false, []);
     const algorithm = { name: 'X25519', public: other };
@@ -46,5 +49,5 @@ function orNull<Result>(result: Promise<Result>, done: (result: Result | null) =
 }
 
 function warn(error: unknown): void {
-  console.warn('mesh: no key for the relay', error);
+  console.warn('mesh: could not create a key for the relay', error);
 }

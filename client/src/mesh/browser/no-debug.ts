@@ -1,8 +1,8 @@
 /**
- * In place of the package `debug`, 2 KB: simple-peer writes to the console through it, for its own developers, and so does socket.io where the page is
- * served for development. `client/vite.config.ts` puts it there.
+ * A no-op replacement for the `debug` package, which saves 2 KB. simple-peer logs through that package, and
+ * so does socket.io in development builds. `client/vite.config.ts` sets up the alias.
  */
 const noDebug = () => () => undefined;
 
-// What `import` gets, and what `require` does.
+// Support both `import` and `require`.
 export { noDebug as default, noDebug as 'module.exports' };

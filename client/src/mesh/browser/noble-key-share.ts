@@ -1,14 +1,14 @@
 import { x25519 } from '@noble/curves/ed25519.js';
 import type { KeyShare } from '../relay/ports.js';
 
-/** A fresh X25519 key pair without WebCrypto. */
+/** Generates an ephemeral X25519 key pair without WebCrypto. */
 export function byNoble(): KeyShare {
   const { secretKey, publicKey } = x25519.keygen();
   const agree = (otherKey: Uint8Array): Uint8Array | null => {
     try {
       return x25519.getSharedSecret(secretKey, otherKey);
     } catch {
-      // The library throws for a key of low order, with which everybody would know the secret.
+      // The library throws for a low-order public key, which would make the shared secret predictable.
       return null;
     }
   };

@@ -4,7 +4,10 @@ import { Paths } from '../paths/paths.js';
 import type { Mesh } from '../types.js';
 import type { Signaling } from './signaling.js';
 
-/** The mesh of a real page: by WebRTC where the browser has it, and through the relay of its signaling server. */
+/**
+ * Creates the mesh for a real page. It uses WebRTC if the browser supports it and falls back to the signaling
+ * server's relay.
+ */
 export function createPageMesh(signaling: Signaling, identity: IdentityPort, ports: MeshPorts): Mesh {
   const self = identity.nodeIdOf(identity.publicKey);
   const shared = { ...ports, identity };
@@ -14,11 +17,11 @@ export function createPageMesh(signaling: Signaling, identity: IdentityPort, por
     webrtc: hasWebRtc ? createMesh({ ...shared, signal: signaling.port(self) }) : null,
     hasRelay: () => signaling.hasRelay,
   });
-  // It loads during WebRTC's head start.
+  // The relay code loads during WebRTC's head start.
   import('./browser-relay.js').then(
     ({ createBrowserRelay }) =>
       paths.addRelay(createBrowserRelay({ ...shared, packets: signaling.packets(self) })),
-    (error: unknown) => console.warn('mesh: the relay did not load; reload this tab to have it', error),
+    (error: unknown) => console.warn('mesh: the relay code failed to load; reload this tab to use the relay', error),
   );
   return paths;
 }

@@ -3,13 +3,16 @@ import * as v from 'valibot';
 import { Listeners } from '../listeners.js';
 import type { SignalingSocket } from './signaling-socket.js';
 
-/** Who sends, and has heard nothing for so long, asks whether the server is still there; and waits so long for its answer. */
+/**
+ * A sender that has received nothing for this long pings the server, and waits `pingTimeoutMs` for the reply.
+ */
 const doubtAfterMs = 2_000;
 const answerWithinMs = 4_000;
 
 /**
- * The relay's packets on the socket to the server. A socket whose network has changed looks open for many seconds more, and each of
- * them is lost to a relayed link: so it is asked, and given up for a new one.
+ * Sends and receives relay packets on the signaling socket. After a network change a dead socket looks open
+ * for many seconds, which stalls relayed links. This class therefore pings a quiet server and reconnects if
+ * there is no reply.
  */
 export class RelaySocket {
   readonly #listeners = new Listeners<[from: string, packet: Uint8Array]>();
@@ -22,7 +25,7 @@ export class RelaySocket {
     socket.on('relay', (from, packet) => {
       this.#heardAtMs = performance.now();
       const bytes = packet instanceof ArrayBuffer ? new Uint8Array(packet) : packet;
-      // Anything else is as good as a packet that the server has dropped.
+      // Ignore malformed packets, as if the server had dropped them.
       if (v.is(NodeIdSchema, from) && bytes instanceof Uint8Array) this.#listeners.emit(from, bytes);
     });
   }

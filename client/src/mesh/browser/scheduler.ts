@@ -1,6 +1,6 @@
 import type { Scheduler } from '../types.js';
 
-/** The page's own time, which never goes backwards. */
+/** The `Scheduler` for a real page, based on the monotonic `performance.now()` clock. */
 export const browserScheduler: Scheduler = {
   now: () => performance.now(),
   dateMs: () => Date.now(),

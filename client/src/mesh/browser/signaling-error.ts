@@ -1,14 +1,14 @@
 import { type Refusal, type RefusalCode, RefusalSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 
-/** The server's refusals, and what a client can find out by itself. */
+/** The server's refusal codes, plus the errors that the client detects itself. */
 export type SignalingErrorCode =
   | RefusalCode
   | 'unreachable'
   | 'replaced'
   | 'bad-answer'
   | 'closed'
-  /** A packet was above the server's limit, and it ended the connection. */
+  /** A packet exceeded the server's size limit, so the server closed the connection. */
   | 'packet-too-large';
 
 export class SignalingError extends Error {
@@ -23,7 +23,7 @@ export class SignalingError extends Error {
   }
 }
 
-/** Refusals that may pass, so that a member keeps asking for its seat. */
+/** Errors that may be temporary. A member keeps trying to rejoin after one of these. */
 export const passing: ReadonlySet<SignalingErrorCode> = new Set<SignalingErrorCode>([
   'unreachable',
   'rate-limited',
@@ -36,7 +36,7 @@ export const passing: ReadonlySet<SignalingErrorCode> = new Set<SignalingErrorCo
   'bad-answer',
 ]);
 
-/** Refusals of a signal after which it may still reach its peer by way of other tabs. */
+/** Errors after which a signal may still reach its peer through other tabs. */
 export const undelivered: ReadonlySet<SignalingErrorCode> = new Set<SignalingErrorCode>([
   'unreachable',
   'closed',
@@ -51,11 +51,11 @@ export function errorOf({ code, message, retryAfterMs }: Refusal): SignalingErro
 }
 
 export function unreachable(): SignalingError {
-  return new SignalingError('unreachable', 'The server does not answer. Check that it runs and try again.');
+  return new SignalingError('unreachable', 'The server is not responding. Check that it is running and try again.');
 }
 
 export function alreadyClosed(): SignalingError {
-  return new SignalingError('closed', 'This connection has been closed. Make a new one.');
+  return new SignalingError('closed', 'This connection has been closed. Create a new one.');
 }
 
 export function badAnswer(what: string): SignalingError {
@@ -65,15 +65,18 @@ export function badAnswer(what: string): SignalingError {
 export function packetTooLarge(): SignalingError {
   return new SignalingError(
     'packet-too-large',
-    'This tab sent the server too much at once, and the server ended the connection.',
+    'This tab sent a packet that was too large, and the server closed the connection.',
   );
 }
 
-/** Close code of a WebSocket, and status of a request, that say that something was too large. */
+/** The WebSocket close code and the HTTP status that mean "too large". */
 const webSocketTooLarge = 1009;
 const httpTooLarge = 413;
 
-/** Whether the server ended a connection because of a packet's size, as socket.io tells it. */
+/**
+ * Returns true if socket.io's disconnect details show that the server closed the connection because of an
+ * oversized packet.
+ */
 export function isOversize(details: unknown): boolean {
   const context: unknown =
     typeof details === 'object' && details !== null && 'context' in details ? details.context : null;
@@ -84,7 +87,7 @@ export function isOversize(details: unknown): boolean {
   );
 }
 
-/** The refusal that a handshake was answered with, if it was one. */
+/** Extracts the server's refusal from a connection error. Returns undefined if the error is not a refusal. */
 export function refusalIn(error: Error): SignalingError | undefined {
   const parsed = v.safeParse(RefusalSchema, 'data' in error ? error.data : undefined);
   return parsed.success ? errorOf(parsed.output) : undefined;

@@ -3,14 +3,15 @@ import { io, type Socket } from 'socket.io-client';
 
 export type SignalingSocket = Socket<ServerToClientEvents, ClientToServerEvents>;
 
-/** Attempts to come back begin with the first delay and are never further apart than the last, plus half of it. */
+/** The initial and maximum reconnection delays. Jitter can add up to 50%. */
 const reconnectDelayMs = 300;
 export const reconnectDelayMaxMs = 3000;
 
 /** Creates an unconnected socket. `url` is the server's base URL, which may have a path; the default is the page's origin. */
 export function createSocket(url: string | undefined): SignalingSocket {
   const options = {
-    // WebSocket saves a round trip; long polling gets through where a school's proxy knows no WebSocket.
+    // WebSocket saves a round trip. Long polling is the fallback for school proxies that do not support
+    // WebSocket.
     transports: ['websocket', 'polling'],
     tryAllTransports: true,
     forceNew: true,
@@ -21,7 +22,7 @@ export function createSocket(url: string | undefined): SignalingSocket {
     reconnectionDelayMax: reconnectDelayMaxMs,
   };
   if (url === undefined) return io(options);
-  // socket.io would take a path in the URL for a namespace.
+  // socket.io would interpret a path in the URL as a namespace.
   const { origin, pathname } = new URL(url);
   return io(origin, { ...options, path: `${pathname.replace(/\/$/, '')}/socket.io/` });
 }

@@ -17,7 +17,7 @@ async function startServer(options: SignalingServerOptions = {}): Promise<Signal
   return server;
 }
 
-/** A connection and a record of all that it reported. */
+/** Creates a signaling client and records all the events that it emits. */
 function createTab(url: string, timeoutMs = 10_000) {
   const signaling = new Signaling({ url, timeoutMs });
   onTestFinished(() => signaling.close());
@@ -49,7 +49,7 @@ async function openRoom(url: string, first: string, ...others: string[]) {
   return { code, tabs };
 }
 
-it('opens a room, and everyone in it has the same list of members', async () => {
+it('opens a room and gives every member the same member list', async () => {
   const { url } = await startServer({ iceServers: [{ urls: 'stun:10.0.0.1' }] });
   const ann = createTab(url);
   expect(ann.signaling.state).toBe('offline');
@@ -65,7 +65,7 @@ it('opens a room, and everyone in it has the same list of members', async () => 
   expect(ann.lists).toEqual([['ann'], ['ann', 'ben']]);
 });
 
-it('passes signals on, with their sender', async () => {
+it("delivers signals with their sender's id", async () => {
   const { url } = await startServer();
   const { tabs } = await openRoom(url, 'ann', 'ben');
   const [ann, ben] = tabs;
@@ -74,7 +74,7 @@ it('passes signals on, with their sender', async () => {
   await eventually(() => expect(ben?.signals).toEqual([{ from: idOf('ann'), generation: 3, data }]));
 });
 
-it('serves the mesh as its signal port, and reports what could not be passed', async () => {
+it("acts as the mesh's signal port and reports undelivered signals", async () => {
   const { url } = await startServer();
   const { tabs } = await openRoom(url, 'ann', 'ben');
   const [ann, ben] = tabs;
@@ -92,7 +92,7 @@ it('serves the mesh as its signal port, and reports what could not be passed', a
   await eventually(() => expect(ann?.errors).toEqual([refusal('bad-message')]));
 });
 
-it('is paused and resumed: the others see it go and come back, and meanwhile it asks for nothing', async () => {
+it('disconnects on pause, makes no requests while paused, and rejoins on resume', async () => {
   const { url } = await startServer();
   const { tabs } = await openRoom(url, 'ann', 'ben');
   const [ann, ben] = tabs;
@@ -104,7 +104,7 @@ it('is paused and resumed: the others see it go and come back, and meanwhile it 
   expect(ben?.signaling.state).toBe('offline');
   port?.send(idOf('ann'), 1, { kind: 'knock' });
   await eventually(() => expect(undelivered).toHaveBeenCalledWith(idOf('ann'), 1, { kind: 'knock' }));
-  // Longer than any attempt to come back would take.
+  // Wait longer than the maximum reconnection delay.
   await new Promise((resolve) => setTimeout(resolve, 3_200));
   expect([ben?.signaling.state, ben?.errors]).toEqual(['offline', []]);
   ben?.signaling.resume();
@@ -113,7 +113,7 @@ it('is paused and resumed: the others see it go and come back, and meanwhile it 
   await eventually(() => expect(ann?.signals).toHaveLength(1));
 });
 
-it('lists nobody who has left or was disconnected', async () => {
+it('removes members that leave or disconnect from the list', async () => {
   const { url } = await startServer();
   const { tabs } = await openRoom(url, 'ann', 'ben', 'eve');
   const [ann, ben, eve] = tabs;
@@ -124,7 +124,7 @@ it('lists nobody who has left or was disconnected', async () => {
   await eventually(() => expect(ann?.lists.at(-1)).toEqual(['ann']));
 });
 
-it('a restarted server learns the code from the members, and a newcomer can join by it', async () => {
+it('recreates the room on a restarted server so that a new tab can join with the same code', async () => {
   const server = await startServer();
   const { code, tabs } = await openRoom(server.url, 'ann', 'ben');
   await server.close();
@@ -144,7 +144,7 @@ it('a restarted server learns the code from the members, and a newcomer can join
   await eventually(() => expect(eve.signals).toEqual([{ from: idOf('ann'), generation: 2, data: 'again' }]));
 });
 
-it('a member that finds no server at first gets in as soon as there is one', async () => {
+it('rejoins a known room as soon as the server becomes available', async () => {
   const server = await startServer();
   await server.close();
   const ann = createTab(server.url, 200);
@@ -155,7 +155,7 @@ it('a member that finds no server at first gets in as soon as there is one', asy
   expect(ann.lists).toEqual([['ann']]);
 });
 
-it('a member whose seat is refused for a while keeps asking for it', async () => {
+it('keeps trying to rejoin a known room after a temporary refusal', async () => {
   const { url } = await startServer({ limits: { membersMax: 1 } });
   const { code, tabs } = await openRoom(url, 'ann');
   const ben = createTab(url);
@@ -167,11 +167,11 @@ it('a member whose seat is refused for a while keeps asking for it', async () =>
 
 it.each([
   ['an unknown room', { code: 'maple-otter-42' }, 'unknown-room'],
-  ['a code that is none', { code: 'maple' }, 'bad-code'],
+  ['an invalid room code', { code: 'maple' }, 'bad-code'],
   ['an empty name', { name: ' ' }, 'bad-name'],
   ['an overlong name', { name: 'x'.repeat(33) }, 'bad-name'],
   ['a bad node id', { nodeId: 'x' }, 'bad-message'],
-])('%s is a typed error that says what to do', async (_what, change, code) => {
+])('rejects %s with a typed error', async (_what, change, code) => {
   const { url } = await startServer();
   const { signaling } = createTab(url);
   const request = { code: 'maple-otter-42', name: 'ann', nodeId: idOf('ann'), ...change };
@@ -179,7 +179,7 @@ it.each([
   expect(names(await signaling.open('ann', idOf('ann')))).toEqual(['ann']);
 });
 
-it('an oversized signal is refused before it could cost the connection', async () => {
+it('rejects an oversized signal locally without losing the connection', async () => {
   const { url } = await startServer();
   const { tabs } = await openRoom(url, 'ann', 'ben');
   const [ann] = tabs;
@@ -190,7 +190,7 @@ it('an oversized signal is refused before it could cost the connection', async (
 });
 
 it.each(['websocket', 'polling'] as const)(
-  'a packet above the server’s limit is told of, by %s too, and the tab comes back to its seat',
+  "reports a packet above the server's size limit over %s and rejoins the room",
   async (transport) => {
     const io = new Server(0, { maxHttpBufferSize: 1_000, transports: [transport] });
     onTestFinished(() => io.close());
@@ -212,7 +212,7 @@ it.each(['websocket', 'polling'] as const)(
   },
 );
 
-it('the older of two connections of one node is told, and does not fight for the seat', async () => {
+it('notifies the older of two connections with the same node id, which does not reconnect', async () => {
   const { url } = await startServer();
   const { code, tabs } = await openRoom(url, 'ann', 'ben');
   const [old, ben] = tabs;
@@ -225,7 +225,7 @@ it('the older of two connections of one node is told, and does not fight for the
   expect(newer.errors).toEqual([]);
 });
 
-it('a server of another version is a typed error', async () => {
+it('rejects with version-mismatch when the server has another version', async () => {
   const io = new Server(0);
   onTestFinished(() => io.close());
   io.use((_socket, next) => {
@@ -238,7 +238,7 @@ it('a server of another version is a typed error', async () => {
   await expect(signaling.open('ann', idOf('ann'))).rejects.toEqual(refusal('version-mismatch'));
 });
 
-it('a server that answers nonsense is a typed error, and its nonsense is not passed on', async () => {
+it('rejects a malformed server response with bad-answer and ignores malformed signals', async () => {
   const io = new Server(0);
   onTestFinished(() => io.close());
   io.on('connection', (socket) => {
@@ -255,7 +255,7 @@ it('a server that answers nonsense is a typed error, and its nonsense is not pas
   expect(errors).toEqual([refusal('bad-answer')]);
 });
 
-it('a server that accepts and says nothing is unreachable in the end', async () => {
+it('rejects with unreachable when the server accepts the connection but never responds', async () => {
   const silent = createServer();
   await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve));
   onTestFinished(() => void silent.close());
@@ -266,7 +266,7 @@ it('a server that accepts and says nothing is unreachable in the end', async () 
   expect(signaling.state).toBe('offline');
 });
 
-it('once closed it asks no more', async () => {
+it('rejects pending and new requests after close', async () => {
   const { url } = await startServer();
   const { signaling, states } = createTab(url);
   const opening = signaling.open('ann', idOf('ann'));
@@ -279,7 +279,7 @@ it('once closed it asks no more', async () => {
 
 const turn = { urls: ['turn:10.0.0.1'], secret: 's'.repeat(32) };
 
-it('has new TURN credentials as soon as the server sends them', async () => {
+it('updates its TURN credentials when the server sends new ones', async () => {
   const { url } = await startServer({ turn, limits: { turnCredentialsLifeMs: 60 } });
   const { signaling } = createTab(url);
   const { iceServers } = await signaling.open('ann', idOf('ann'));
@@ -287,7 +287,7 @@ it('has new TURN credentials as soon as the server sends them', async () => {
   expect(signaling.iceServers).toMatchObject([{ urls: turn.urls }]);
 });
 
-it('has TURN credentials once the server is there that was away when it joined', async () => {
+it('receives TURN credentials once a server that was down at join time comes up', async () => {
   const away = await startServer();
   await away.close();
   const { signaling } = createTab(away.url, 200);

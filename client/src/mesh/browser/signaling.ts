@@ -38,12 +38,15 @@ import {
 import { createSocket, reconnectDelayMaxMs, type SignalingSocket } from './signaling-socket.js';
 
 /**
- * `connecting`: the server has not answered yet, or not yet to our coming back. `online`: connected, and in the room if
- * there is one. `offline`: not connected; if there is a room, attempts go on in the background.
+ * The state of the connection to the signaling server.
+ *
+ * - `connecting`: waiting for the server to accept the connection or the rejoin.
+ * - `online`: connected, and in the room if there is one.
+ * - `offline`: not connected. If there is a room, reconnection continues in the background.
  */
 export type SignalingState = 'connecting' | 'online' | 'offline';
 
-/** A room as the server knows it: members in the order of joining, this tab included. */
+/** The server's view of a room. `members` is in join order and includes this tab. */
 export type SignaledRoom = {
   readonly code: string;
   readonly members: readonly Member[];
@@ -52,18 +55,18 @@ export type SignaledRoom = {
 };
 
 export type SignalingOptions = {
-  /** Default: the origin that the page came from. */
+  /** The server's URL. Defaults to the page's origin. */
   readonly url?: string;
-  /** How long `open` and `join` wait for the server, and every request for its answer. */
+  /** How long `open` and `join` wait for a connection, and how long each request waits for its response. */
   readonly timeoutMs?: number;
 };
 
 const timeoutMaxMs = 64_000;
 
-/** Makes the proof that this node's key is at hand on a connection. */
+/** Signs a connection id to prove to the server that this tab holds its node's private key. */
 export type SeatProver = (connection: string) => Promise<SeatProof>;
 
-/** The socket with a time limit set, which only asks. */
+/** A socket with a timeout set, used for requests that expect an acknowledgement. */
 type AskingSocket = ReturnType<SignalingSocket['timeout']>;
 type Seat = Pick<JoinRequest, 'code' | 'name' | 'nodeId'> & { readonly watch: boolean };
 
@@ -78,8 +81,8 @@ function check<Schema extends v.GenericSchema>(
 }
 
 /**
- * A tab's connection to the signaling server. Once in a room it stays there: it reconnects for ever, and says `known`
- * when it comes back, so that a server which has lost its memory learns the room's code again from its members.
+ * A tab's connection to the signaling server. After joining a room it reconnects indefinitely. It rejoins
+ * with `known` set, so that a restarted server can recreate the room from its members.
  */
 export class Signaling {
   #socket: SignalingSocket;
@@ -91,25 +94,28 @@ export class Signaling {
   readonly #errorListeners = new Listeners<[SignalingError]>();
   readonly #relay = new RelaySocket();
   #state: SignalingState = 'offline';
-  /** The seat to come back to. */
+  /** The room membership to restore after a reconnection. */
   #seat: Seat | undefined;
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
   #lastErrorCode: SignalingErrorCode | undefined;
   readonly #closing = new AbortController();
   #isPaused = false;
   #iceServers: readonly IceServer[] = [];
-  /** Whether the server relays, as far as it has said. */
+  /** Whether the server offers a relay. Assumed to be true until the server says otherwise. */
   hasRelay = true;
   #prover: SeatProver | null = null;
 
   readonly onState = this.#stateListeners.add;
-  /** All members after each change. While offline the list stays as it was. */
+  /**
+   * Subscribes to the member list, which is emitted in full after each change. The list does not change while
+   * offline.
+   */
   readonly onMembers = this.#memberListeners.add;
-  /** A signal from another member, its sender stamped by the server. */
+  /** Subscribes to signals from other members. The server sets the sender's id. */
   readonly onSignal = this.#signalListeners.add;
   /**
-   * Tells each problem in the background once, until it has changed or passed. `replaced`: another connection has taken
-   * over this node id; this one does not come back by itself.
+   * Subscribes to background errors. An error is reported once, until it changes or clears. `replaced` means
+   * that another connection took over this node id; the client then does not reconnect.
    */
   readonly onError = this.#errorListeners.add;
 
@@ -124,7 +130,7 @@ export class Signaling {
     return this.#state;
   }
 
-  /** How the server is reached, while it is. */
+  /** The transport of the current connection to the server. */
   get transport(): 'websocket' | 'polling' {
     return this.#socket.io.engine.transport.name === 'polling' ? 'polling' : 'websocket';
   }
@@ -133,7 +139,10 @@ export class Signaling {
     return [...this.#members.values()];
   }
 
-  /** What a link is to be made with now. The server tells it with the seat, and again before TURN credentials expire. */
+  /**
+   * The ICE servers to use for new links. The server sends them on join, and again before TURN credentials
+   * expire.
+   */
   get iceServers(): readonly IceServer[] {
     return this.#iceServers;
   }
@@ -144,13 +153,17 @@ export class Signaling {
     this.#socket.io.timeout(this.#timeoutMs);
   }
 
-  /** From now on this tab proves to the server that it is its node, so that nobody else can take its seat. */
+  /**
+   * Sets the prover that authenticates this tab to the server from now on, so that no other client can join
+   * under its node id.
+   */
   proveBy(prover: SeatProver): void {
     this.#prover = prover;
   }
 
   /**
-   * Opens a room with a code of its own and enters it.
+   * Creates a room with a new code and joins it.
+   *
    * @throws SignalingError `unreachable`, `bad-name`, `too-many-rooms`, `rate-limited`, ...
    */
   async open(name: string, nodeId: string): Promise<SignaledRoom> {
@@ -162,9 +175,12 @@ export class Signaling {
   }
 
   /**
-   * Enters the room of this code. With `known` (this tab has the room's document on disk) the server makes the room if
-   * it does not know it, and after a failure that may pass, attempts go on in the background; `onMembers` tells.
-   * @throws SignalingError `unreachable`, `unknown-room`, `room-full`, `bad-name`, `bad-code`, `rate-limited`, ...
+   * Joins the room with this code. Set `known` if this tab has the room document on disk. The server then
+   * recreates the room if necessary, and after a transient failure the client retries in the background and
+   * reports success through `onMembers`.
+   *
+   * @throws SignalingError `unreachable`, `unknown-room`, `room-full`, `bad-name`, `bad-code`,
+   * `rate-limited`, ...
    */
   async join(request: JoinRequest): Promise<SignaledRoom> {
     const checked = check('join', JoinRequestSchema, request);
@@ -190,8 +206,10 @@ export class Signaling {
   }
 
   /**
-   * Passes `data` to another member of the room; resolves when the server has taken it, not when it has arrived.
-   * @throws SignalingError `unreachable` (at once, nothing is kept for later), `unknown-member`, `bad-message`, ...
+   * Sends `data` to another member. Resolves when the server has accepted it, not when it is delivered.
+   *
+   * @throws SignalingError `unreachable` (immediately; nothing is queued), `unknown-member`, `bad-message`,
+   * ...
    */
   async signal(to: string, generation: number, data: Json): Promise<void> {
     const request = check('signal', SignalRequestSchema, { to, generation, data });
@@ -200,15 +218,16 @@ export class Signaling {
   }
 
   /**
-   * The signals of this connection as the mesh wants them. One that the server can't pass on, since it is away or does not
-   * know the peer, is handed back as undelivered; what else fails is an `onError`, and the mesh tries anew.
+   * Adapts this connection to the mesh's `SignalPort`. If the server is unreachable or does not know the
+   * peer, the signal is returned through `onUndelivered`. Other failures go to `onError`, and the mesh
+   * retries.
    */
   port(self: string): SignalPort {
     const returned = new Listeners<[to: string, generation: number, data: unknown]>();
     return {
       self,
       send: (to, generation, data) => {
-        // The schema in signal() checks that it is JSON.
+        // signal() validates that the data is JSON.
         this.signal(to, generation, data as Json).catch((error: unknown) => {
           if (error instanceof SignalingError && undelivered.has(error.code))
             returned.emit(to, generation, data);
@@ -233,7 +252,9 @@ export class Signaling {
     if (this.#seat) this.#retryLater(0);
   }
 
-  /** Packets to and from other members. Without a seat at the server they are lost. */
+  /**
+   * Returns the port for relayed packets. Packets are dropped while this tab is not connected to its room.
+   */
   packets(self: string): PacketPort {
     return {
       self,
@@ -245,14 +266,16 @@ export class Signaling {
     };
   }
 
-  /** Gives up the connection and keeps the seat: nobody is met by way of the server until `resume`. */
+  /**
+   * Disconnects from the server but remembers the room. No signaling goes through the server until `resume`.
+   */
   pause(): void {
     this.#isPaused = true;
     clearTimeout(this.#retryTimer);
     this.#disconnect();
   }
 
-  /** Connects again after `pause`, and comes back to the seat. */
+  /** Reconnects after `pause` and rejoins the room. */
   resume(): void {
     if (!this.#isPaused || this.#closing.signal.aborted) return;
     this.#isPaused = false;
@@ -261,21 +284,23 @@ export class Signaling {
     this.#socket.connect();
   }
 
-  /** Leaves the room for good and disconnects. Without a server the seat is given up all the same. */
+  /**
+   * Leaves the room permanently and disconnects. The membership is cleared even if the server is unreachable.
+   */
   async leave(): Promise<void> {
     const { connected } = this.#socket;
     this.#giveUpSeat();
     try {
       if (connected) await this.#askDone((socket) => socket.emitWithAck('leave', {}));
     } catch (error) {
-      // The server frees the seat as soon as the connection ends: being unable to say so changes nothing.
+      // The server removes the member when the connection closes, so a failed `leave` request is harmless.
       this.#report(error);
     } finally {
       this.#disconnectIfIdle();
     }
   }
 
-  /** Ends the connection; nothing more is reported, and nothing can be asked. */
+  /** Closes the connection. No further events are emitted, and later requests fail. */
   close(): void {
     this.#closing.abort();
     this.#giveUpSeat();
@@ -291,7 +316,7 @@ export class Signaling {
     socket.on('disconnect', (_reason, details) => {
       this.#setState('offline');
       if (isOversize(details)) this.#report(packetTooLarge());
-      // A server that ends a connection itself makes socket.io give up.
+      // socket.io does not reconnect by itself after the server closes the connection.
       if (this.#seat && !socket.active) this.#retryLater(0);
     });
     socket.on('connect_error', (error) => {
@@ -328,7 +353,7 @@ export class Signaling {
       this.#iceServers = parsed.output;
     });
     this.#socket.on('replaced', () => {
-      // To come back would throw the other one out, and the two would take turns for ever.
+      // Reconnecting would evict the other connection, and the two would keep replacing each other.
       this.#giveUpSeat();
       this.#disconnect();
       this.#report(
@@ -337,7 +362,7 @@ export class Signaling {
     });
   }
 
-  /** Asks for the seat again on a new connection. */
+  /** Rejoins the room on a new connection. */
   async #comeBack(seat: Seat): Promise<void> {
     this.#setState('connecting');
     try {
@@ -371,7 +396,7 @@ export class Signaling {
     return room;
   }
 
-  /** Resolves on a connection that the server has welcomed. */
+  /** Resolves once the server has accepted the connection. */
   #connect(): Promise<void> {
     const socket = this.#socket;
     const { signal: closed } = this.#closing;
@@ -388,7 +413,7 @@ export class Signaling {
       const onConnect = () => finish();
       const onClosed = () => finish(alreadyClosed());
       const onConnectError = (error: Error) => {
-        // An error that is no refusal comes from the network, which may still come up before the time is over.
+        // Any error other than a refusal is a network error, and the network may recover before the timeout.
         const refusal = refusalIn(error);
         if (refusal) finish(refusal);
       };
@@ -422,8 +447,8 @@ export class Signaling {
     try {
       return await send(this.#socket.timeout(this.#timeoutMs));
     } catch {
-      // socket.io rejects for two reasons, no answer in time and a lost connection: they mean the same to callers.
-      // Without a seat to come back to, ending the connection frees what the server may have given us meanwhile.
+      // socket.io rejects on a timeout or a lost connection, which are the same to callers. If there is no
+      // room to rejoin, disconnect to release any membership that the server granted in the meantime.
       this.#disconnectIfIdle();
       throw this.#closing.signal.aborted ? alreadyClosed() : unreachable();
     }
@@ -432,8 +457,8 @@ export class Signaling {
   #retryLater(afterMs: number): void {
     clearTimeout(this.#retryTimer);
     if (this.#isPaused) return;
-    // A whole class loses its server at the same moment: spread them. What the server says about waiting is for people:
-    // a seat that is free again should not stay empty for a minute.
+    // A whole class loses the server at the same moment, so add jitter. Cap the server's retry hint, which is
+    // meant for people: a place that becomes free should not stay unused for a minute.
     const delayMs =
       Math.min(afterMs, reconnectDelayMaxMs) + reconnectDelayMaxMs * (0.2 + 0.8 * Math.random());
     this.#retryTimer = setTimeout(() => {

@@ -4,12 +4,18 @@ import type { Connection, ConnectionEnd, ConnectionEvents, ConnectionFactory } f
 import { type Fingerprints, fingerprintOf } from '../fingerprint.js';
 import { type ConnectionSignal, parseConnectionSignal } from '../signals.js';
 
-/** Both sides make the channels under these numbers. The browser numbers simple-peer's own from 0 on. */
+/**
+ * The ids under which both sides create the negotiated channels. The browser numbers simple-peer's own
+ * channel from 0.
+ */
 const CHANNEL_IDS: Readonly<Record<ChannelName, number>> = { main: 63, bulk: 64 };
 
 type LowWater = Parameters<ConnectionFactory>[0]['lowWaterBytes'];
 
-/** Connections of the browser's own WebRTC, by way of simple-peer. An empty list of ICE servers does for a LAN. */
+/**
+ * Returns a factory for WebRTC connections based on simple-peer. An empty list of ICE servers is enough on a
+ * LAN.
+ */
 export function simplePeerConnections(
   iceServers: () => readonly RTCIceServer[],
   iceTransportPolicy: RTCIceTransportPolicy = 'all',
@@ -25,14 +31,17 @@ export function simplePeerConnections(
 
 class SimplePeerConnection implements Connection {
   readonly #peer: SimplePeer;
-  /** Channels of our own: simple-peer's brings each message through a stream, with two timers for each. */
+  /**
+   * Dedicated data channels. simple-peer's own channel passes each message through a stream, which costs two
+   * timers per message.
+   */
   readonly #channels: Readonly<Record<ChannelName, RTCDataChannel | null>>;
   readonly #events: ConnectionEvents;
   readonly #lowWaterBytes: LowWater;
   #connected = false;
   #ready = false;
   #described = false;
-  /** Nothing may be reported any more; `#destroyed`: not even the end. */
+  /** Once `#ended` is set, only the end event may still be emitted. `#destroyed` suppresses that too. */
   #ended = false;
   #destroyed = false;
 
@@ -50,7 +59,7 @@ class SimplePeerConnection implements Connection {
   }
 
   signal(signal: ConnectionSignal): void {
-    // simple-peer throws on a second description, and once it is destroyed.
+    // simple-peer throws on a second description, or after it has been destroyed.
     if (this.#ended || this.#peer.destroyed || this.#peer.destroying) return;
     if (signal.type !== 'candidate') {
       if (this.#described) return;
@@ -59,8 +68,8 @@ class SimplePeerConnection implements Connection {
     try {
       this.#peer.signal(signal);
     } catch (error) {
-      // A candidate that the browser can't even construct is thrown right here.
-      console.warn('mesh: the browser refused a signal of a peer', error);
+      // The browser throws synchronously for a candidate that it cannot parse.
+      console.warn('mesh: the browser rejected a signal from a peer', error);
       this.#end({ by: 'failure', problem: 'connection-error' });
     }
   }
@@ -71,7 +80,7 @@ class SimplePeerConnection implements Connection {
     try {
       to.send(message);
     } catch (error) {
-      console.warn('mesh: the browser refused a message', error);
+      console.warn('mesh: the browser failed to send a message', error);
       this.#end({ by: 'failure', problem: 'connection-error' });
     }
   }
@@ -92,7 +101,7 @@ class SimplePeerConnection implements Connection {
     if (connection === null || connection === undefined || this.#ended) return done(null);
     connection.getStats().then(
       (stats) => done(selectedPairIsByTurn(stats)),
-      // One that closes meanwhile refuses its statistics; its end is reported elsewhere.
+      // getStats() rejects if the connection closes in the meantime. The close is reported elsewhere.
       () => done(null),
     );
   }
@@ -103,7 +112,7 @@ class SimplePeerConnection implements Connection {
         ? null
         : (this.#peer._pc?.createDataChannel('lab', { negotiated: true, id }) ?? null);
     } catch (error) {
-      console.warn('mesh: the browser refused a channel', error);
+      console.warn('mesh: the browser failed to create a data channel', error);
       return null;
     }
   }
@@ -123,7 +132,8 @@ class SimplePeerConnection implements Connection {
       this.#connected = true;
       this.#checkReady();
     });
-    // Only tabs of before December 2026 speak on simple-peer's own channel, and what nobody takes would pile up.
+    // Only versions from before December 2026 use simple-peer's own channel, and unread data would accumulate
+    // there.
     this.#peer.on('data', () => this.#end({ by: 'failure', problem: 'other-version' }));
     this.#peer.on('iceStateChange', (state) => {
       if (this.#ended) return;
@@ -136,7 +146,7 @@ class SimplePeerConnection implements Connection {
 
   #open(name: ChannelName): RTCDataChannel | null {
     const connection = this.#peer._pc;
-    // The browser refused to construct it: simple-peer's error is on its way.
+    // The browser failed to create the connection; simple-peer will emit the error.
     if (connection === null || connection === undefined) return null;
     const channel = connection.createDataChannel(name, { negotiated: true, id: CHANNEL_IDS[name] });
     channel.binaryType = 'arraybuffer';
@@ -164,7 +174,7 @@ class SimplePeerConnection implements Connection {
     if (this.#ended) return;
     this.#ended = true;
     this.#peer.destroy();
-    // Never within the caller's call, which may be the factory's.
+    // Defer the event, because the caller may still be inside the factory call.
     queueMicrotask(() => {
       if (!this.#destroyed) this.#events.onEnd(end);
     });
@@ -179,7 +189,7 @@ function endOf({ code }: PeerError): ConnectionEnd {
     case 'ERR_CONNECTION_FAILURE':
       return { by: 'failure', problem: 'ice-failed' };
     case 'ERR_DATA_CHANNEL':
-      // This is how Chromium tells that the peer has aborted the association: its page went away.
+      // Chromium reports this when the peer aborts the SCTP association, which means that its page has gone.
       return { by: 'peer' };
     default:
       return { by: 'failure', problem: 'connection-error' };
@@ -188,7 +198,10 @@ function endOf({ code }: PeerError): ConnectionEnd {
 
 type Entry = Readonly<Record<string, unknown>> & { readonly type: string; readonly id: string };
 
-/** Firefox has no transport entries, it marks the pair itself as selected. */
+/**
+ * Returns whether the selected ICE candidate pair uses TURN, or null if that is unknown. Firefox has no
+ * transport entries and marks the pair itself as selected.
+ */
 function selectedPairIsByTurn(report: RTCStatsReport): boolean | null {
   const entries = new Map<string, Entry>();
   report.forEach((entry: Entry) => {

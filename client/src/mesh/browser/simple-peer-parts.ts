@@ -1,28 +1,29 @@
 import { type DefaultEventsMap, Emitter } from '@socket.io/component-emitter';
 
 /**
- * The parts of Node that simple-peer needs, in place of 20 KB of Node's streams: nobody reads or writes a connection as one, since our messages have
- * channels of their own. `client/vite.config.ts` puts it there.
+ * A minimal replacement for the Node.js stream class that simple-peer extends, which saves 20 KB. The mesh
+ * uses its own data channels and never treats a connection as a stream. `client/vite.config.ts` sets up the
+ * alias.
  */
 export class Duplex extends Emitter<DefaultEventsMap, DefaultEventsMap> {
   readonly _readableState;
   readonly _writableState;
 
   constructor() {
-    // The emitter would extend an object that it is given, in this one's place.
+    // Pass no arguments: given an object, the emitter would extend that object instead of this one.
     super();
     this._readableState = { ended: true };
     this._writableState = { finished: true };
   }
 
-  /** Something has come on simple-peer's own channel. */
+  /** Called when data arrives on simple-peer's own channel. */
   push(data: unknown): void {
     this.emit('data', data);
   }
 }
 
 class RandomBytes extends Uint8Array {
-  /** In hex: simple-peer asks for nothing else. */
+  /** Returns the bytes as hex, the only encoding that simple-peer requests. */
   override toString(): string {
     return Array.from(this, (byte) => byte.toString(16).padStart(2, '0')).join('');
   }

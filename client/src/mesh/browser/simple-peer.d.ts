@@ -1,4 +1,7 @@
-/** The part of simple-peer 9.11 that the mesh uses. What it needs of Node, `simple-peer-parts.ts` has. */
+/**
+ * Types for the part of simple-peer 9.11 that the mesh uses. `simple-peer-parts.ts` replaces its Node.js
+ * dependencies.
+ */
 declare module 'simple-peer' {
   export type PeerError = Error & { readonly code?: string };
 
@@ -10,7 +13,7 @@ declare module 'simple-peer' {
 
   export default class SimplePeer {
     constructor(options: PeerOptions);
-    /** Undefined if the browser refused to construct it; null once destroyed. */
+    /** The underlying connection. Undefined if the browser failed to create it, and null once destroyed. */
     readonly _pc: RTCPeerConnection | null | undefined;
     readonly destroyed: boolean;
     readonly destroying: boolean;

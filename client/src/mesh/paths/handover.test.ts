@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { VirtualClock } from '../virtual-network.js';
 import { Handover } from './handover.js';
 
-test('an acknowledgement that a full link refuses is sent with the next frame, so the sender is not blocked', () => {
+test('retries an acknowledgement that a full path rejected, so that the sender is not blocked', () => {
   const clock = new VirtualClock();
   let isFull = false;
   const create = (name: string, peer: () => Handover): Handover =>

@@ -3,22 +3,28 @@ import type { DownReason, Scheduler, SendOutcome } from '../types.js';
 import { decodeMark, encodeMark, isMark, type Mark } from './marks.js';
 import { Unacknowledged } from './unacknowledged.js';
 
-/** The better one first. */
+/** The available paths, in order of preference. */
 const pathNames = ['webrtc', 'relay'] as const;
 export type PathName = (typeof pathNames)[number];
 
 const LANES: readonly Lane[] = ['control', 'protocol', 'bulk'];
-/** What has come is acknowledged after so much: that much may be sent twice when the path changes. */
+/**
+ * An acknowledgement is sent after receiving this much. Up to this much may be resent needlessly when the
+ * path changes.
+ */
 const ACKNOWLEDGE_AFTER = { frames: 128, bytes: 32 * 1024 } as const;
-/** A link whose last path breaks waits for another until it has been silent for so long: a laptop that changes its Wi-Fi has not gone. */
+/**
+ * After its last path fails, a link waits for a new one until it has been silent for this long. That lets a
+ * laptop switch Wi-Fi networks without appearing to crash.
+ */
 export const SILENCE_BORNE_MS = 10_000;
 
 export type HandoverContext = {
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
-  /** Whether another path may come for this one, which has just ended. */
+  /** Returns whether another path may replace this one, which has just gone down. */
   mayBeReplaced(path: PathName): boolean;
   send(path: PathName, lane: Lane, frame: Uint8Array): SendOutcome;
-  /** Ends that path's link; the peer is told the reason. */
+  /** Closes the link on that path and sends the reason to the peer. */
   drop(path: PathName, reason: DownReason): void;
   isSilent(path: PathName): boolean;
   newEpoch(): string;
@@ -30,12 +36,12 @@ export type HandoverContext = {
 };
 
 type Counts = Record<Lane, number>;
-/** A path that is up. `next`: the number of the frame that comes next on each lane. */
+/** A path that is up. `next` is the sequence number of the next frame expected on each lane. */
 type OpenPath = { peerEpoch: string | null; readonly next: Counts };
 
 const zeros = (): Counts => ({ control: 0, protocol: 0, bulk: 0 });
 
-/** What both ends have sent each other since the link came up. */
+/** The frames sent and received by this end since the link came up. */
 class Exchange {
   readonly sent = {
     control: new Unacknowledged('control'),
@@ -45,7 +51,10 @@ class Exchange {
   readonly received = zeros();
   sinceAcknowledged = { frames: 0, bytes: 0 };
   readonly peerEpoch: string;
-  /** This end sends by it; the peer chooses its own. Null while it waits for one. */
+  /**
+   * The path that this end sends on, or null while it waits for one. The peer chooses its own path
+   * independently.
+   */
   path: PathName | null;
   silentSinceMs: number | null = null;
   cancelWait: (() => void) | null = null;
@@ -57,8 +66,9 @@ class Exchange {
 }
 
 /**
- * The link to one peer over paths that come and go. It is up while one of them is, and sends by the best. A new path gets again what
- * was not acknowledged, and what has come before is dropped: so each lane's frames arrive once and in order, whichever path was faster.
+ * A link to one peer that survives changes of path. It stays up while any path is up and sends on the best
+ * one. Unacknowledged frames are resent on a new path and duplicates are dropped, so each lane's frames
+ * arrive exactly once and in order.
  */
 export class Handover {
   readonly #context: HandoverContext;
@@ -79,7 +89,7 @@ export class Handover {
     return !this.isUp && this.#open.size === 0;
   }
 
-  /** The path that frames take; null while there is none. */
+  /** The path that frames are currently sent on, or null if there is none. */
   get path(): PathName | null {
     return this.#exchange?.path ?? null;
   }
@@ -103,7 +113,7 @@ export class Handover {
     const exchange = this.#isUsable(path) ? this.#exchange : null;
     this.#open.delete(path);
     if (exchange === null) return;
-    // Of a page that has gone, the other path would only find out later.
+    // The peer's page has gone, which the other path would only detect later.
     if (reason === 'crashed' || reason === 'left') return this.end(reason);
     if (exchange.path === path) exchange.path = null;
     if (pathNames.some((other) => this.#isUsable(other))) return this.choosePath();
@@ -114,15 +124,15 @@ export class Handover {
     exchange.cancelWait = scheduler.after(waitMs, () => this.end('lost'));
   }
 
-  /** Ends the link, where it is up. */
+  /** Ends the link if it is up. */
   end(reason: DownReason): void {
     if (this.#exchange === null) return;
     this.#epoch = this.#context.newEpoch();
-    // They were opened under the epoch that has ended.
+    // The open paths belong to the epoch that has just ended.
     this.#endExchange([...this.#open.keys()], reason);
   }
 
-  /** Moves to the best path on which the peer is heard. While all are silent it stays where it is. */
+  /** Switches to the best path on which the peer is responsive. Keeps the current path if all are silent. */
   choosePath(): void {
     const exchange = this.#exchange;
     if (exchange === null) return;
@@ -135,7 +145,7 @@ export class Handover {
     exchange.cancelWait?.();
     exchange.path = best;
     if (this.#resend(exchange, best)) return this.#context.onPath(best);
-    // Its queue is still full of what it got before.
+    // The path's queue is still full of earlier frames.
     this.#context.drop(best, 'lost');
   }
 
@@ -145,7 +155,7 @@ export class Handover {
     if (isMark(frame)) return this.#onMark(path, open, lane, decodeMark(frame));
     const exchange = this.#exchange;
     if (exchange === null || !this.#isUsable(path))
-      return this.#context.onViolation(new MeshViolation('out-of-sequence', 'a frame before the first mark'));
+      return this.#context.onViolation(new MeshViolation('out-of-sequence', 'received a frame before the first marker'));
     const number = open.next[lane];
     open.next[lane] += 1;
     if (number !== exchange.received[lane]) return;
@@ -154,7 +164,8 @@ export class Handover {
     since.frames += 1;
     since.bytes += frame.length;
     const isDue = since.frames >= ACKNOWLEDGE_AFTER.frames || since.bytes >= ACKNOWLEDGE_AFTER.bytes;
-    // An acknowledgement that a full path refuses stays due: the peer may be unable to send more on a lane without it.
+    // If the path is full, the acknowledgement stays due, because the peer may be unable to send on a lane
+    // without it.
     if (isDue && this.#acknowledge(path) !== 'overflow') exchange.sinceAcknowledged = { frames: 0, bytes: 0 };
     this.#context.onFrame(lane, frame);
   }
@@ -162,17 +173,20 @@ export class Handover {
   #onMark(path: PathName, open: OpenPath, lane: Lane, mark: Mark | MeshViolation): void {
     if (mark instanceof MeshViolation) return this.#context.onViolation(mark);
     if (open.peerEpoch !== null && open.peerEpoch !== mark.epoch)
-      return this.#context.onViolation(new MeshViolation('out-of-sequence', 'a second epoch on one path'));
+      return this.#context.onViolation(new MeshViolation('out-of-sequence', 'received a second epoch on one path'));
     if (mark.kind === 'next') open.next[lane] = mark.number;
     else if (mark.yours === this.#epoch && mark.epoch === this.#exchange?.peerEpoch)
       for (const each of LANES) this.#exchange.sent[each].acknowledge(mark.counts[each]);
     if (open.peerEpoch === null) this.#meet(path, open, mark.epoch);
   }
 
-  /** The first mark on a path says whether the peer goes on with this link, or begins another. */
+  /**
+   * Handles the first marker on a path. Its epoch shows whether the peer is continuing this link or starting
+   * a new one.
+   */
   #meet(path: PathName, open: OpenPath, peerEpoch: string): void {
     if (this.#exchange !== null && this.#exchange.peerEpoch !== peerEpoch) {
-      // This end keeps its epoch: the peer has just heard of it, and has got no frame under it.
+      // Keep the local epoch: the peer has only just learned it and has received no frames under it.
       this.#endExchange(
         pathNames.filter((name) => this.#isUsable(name)),
         'replaced',
@@ -205,7 +219,7 @@ export class Handover {
     return this.#context.send(path, 'control', mark);
   }
 
-  /** Answers whether the path has taken all. */
+  /** Resends all unacknowledged frames on `path`. Returns false if the path's queue overflowed. */
   #resend({ sent }: Exchange, path: PathName): boolean {
     return LANES.every((lane) => {
       const { first, frames } = sent[lane];

@@ -5,21 +5,27 @@ import { MeshViolation } from '../../framing/index.js';
 import { OWN_TAG } from '../passing-messages.js';
 
 /*
- * Marks stand between the frames of a lane. Frames carry no numbers: a path keeps their order, so both ends count them.
- * An epoch names one end of a link from its coming up to its going down, over all the paths that it takes meanwhile.
+ * Markers are control messages placed between the frames of a lane. Frames carry no sequence numbers: each
+ * path preserves order, so both ends count them. An epoch identifies one end of a link from when it comes up
+ * until it goes down, across all the paths that it uses.
  */
 const MARK_BYTES_MAX = 256;
 const epoch = v.pipe(v.string(), v.maxLength(32));
 
 const schema = v.variant('kind', [
-  /** On the control lane, first on each path and then now and then: so many frames have come from the receiver's epoch `yours`. */
+  /**
+   * An acknowledgement of how many frames have arrived from the receiver's epoch `yours`. It is sent on the
+   * control lane, first on each new path and then periodically.
+   */
   v.object({
     kind: v.literal('received'),
     epoch,
     yours: v.nullable(epoch),
     counts: v.object({ control: CounterSchema, protocol: CounterSchema, bulk: CounterSchema }),
   }),
-  /** On each lane, when the sender takes this path: the next frame here has this number. */
+  /**
+   * Sent on each lane when the sender switches to this path. It gives the sequence number of the next frame.
+   */
   v.object({ kind: v.literal('next'), epoch, number: CounterSchema }),
 ]);
 
@@ -33,12 +39,12 @@ export function encodeMark(mark: Mark): Uint8Array {
   return Uint8Array.of(OWN_TAG, OWN_TAG, ...encodeValue(mark));
 }
 
-/** Checks and decodes a frame that `isMark`. */
+/** Decodes and validates a frame for which `isMarker` is true. */
 export function decodeMark(frame: Uint8Array): Mark | MeshViolation {
-  if (frame.length > MARK_BYTES_MAX) return new MeshViolation('oversized', `a mark of ${frame.length} bytes`);
+  if (frame.length > MARK_BYTES_MAX) return new MeshViolation('oversized', `a marker of ${frame.length} bytes is too large`);
   try {
     return v.parse(schema, decodeValue(frame.subarray(2)));
   } catch (error) {
-    return new MeshViolation('malformed', `a mark that can't be read: ${String(error)}`);
+    return new MeshViolation('malformed', `cannot decode marker: ${String(error)}`);
   }
 }

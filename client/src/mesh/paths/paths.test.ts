@@ -7,14 +7,14 @@ import { createPathsPair, createPathsWorld, upTo } from './virtual-paths.js';
 
 const lanes: readonly Lane[] = ['control', 'protocol', 'bulk'];
 
-describe('the path of a link', () => {
-  it('is WebRTC where that works, and the server carries nothing', () => {
+describe('path selection', () => {
+  it('uses WebRTC when it works and relays nothing', () => {
     const { clock, packets, a, b } = createPathsPair(false);
     clock.advance(60_000);
     expect([a.stateOf('b'), a.log, b.log, packets.sent]).toEqual(['direct', ['up b'], ['up a'], []]);
   });
 
-  it('is the relay within a second where it does not, and stays up while WebRTC is tried again and again', () => {
+  it('falls back to the relay within a second and stays up while WebRTC keeps retrying', () => {
     const { clock, a, b } = createPathsPair(true);
     expect([a.stateOf('b'), b.stateOf('a')]).toEqual(['relayed', 'relayed']);
     clock.advance(600_000);
@@ -22,7 +22,7 @@ describe('the path of a link', () => {
   });
 
   it.each(['a', 'b'])(
-    'is the relay for a browser without WebRTC, whoever of the two wants it: %s',
+    'uses the relay for a browser without WebRTC when %s requests the link',
     (wanting) => {
       const { clock, open } = createPathsWorld();
       const pages = { a: open('a'), b: open('b', { hasWebRtc: false }) };
@@ -33,7 +33,7 @@ describe('the path of a link', () => {
     },
   );
 
-  it('is none where the server does not relay', () => {
+  it('does not link when WebRTC fails and the server has no relay', () => {
     const { clock, network, packets, open } = createPathsWorld();
     network.stuck = true;
     const [a] = [open('a', { hasRelay: false }), open('b', { hasRelay: false })];
@@ -42,7 +42,7 @@ describe('the path of a link', () => {
     expect([a.mesh.links().get('b')?.problem, a.log, packets.sent]).toEqual(['set-up-timeout', [], []]);
   });
 
-  it('leaves the relay once WebRTC is up, and the relay is closed', () => {
+  it('switches to WebRTC once it is up and closes the relay', () => {
     const { clock, network, packets, a, b } = createPathsPair(true);
     network.stuck = false;
     clock.advance(30_000 + RELAY_KEPT_MS);
@@ -52,7 +52,7 @@ describe('the path of a link', () => {
     expect(packets.sent).toHaveLength(count);
   });
 
-  it('is the relay again when WebRTC falls silent: what was under way comes by it, and not again when the old path brings it', () => {
+  it('switches to the relay when WebRTC goes silent and delivers in-flight frames exactly once', () => {
     const { clock, network, a, b } = createPathsPair(false);
     const send = (number: number): unknown => lanes.map((lane) => a.send('b', lane, number));
     send(0);
@@ -73,7 +73,7 @@ describe('the path of a link', () => {
 });
 
 describe('a link over two paths', () => {
-  it('stays up where WebRTC fails all at once and the server, too, is away for some seconds, as when a laptop changes its Wi-Fi', () => {
+  it('stays up when WebRTC and the server both fail for a few seconds, as on a Wi-Fi change', () => {
     const { clock, network, packets, a, b } = createPathsPair(false);
     packets.passOn = () => [];
     network.stuck = true;
@@ -85,7 +85,7 @@ describe('a link over two paths', () => {
     expect([a.log, b.log, b.got.protocol]).toEqual([['up b', 'relay b'], ['up a', 'relay a'], [0]]);
   });
 
-  it('goes down where no other path comes, and no later for a peer that has long been silent', () => {
+  it('goes down if no other path comes up, with no extra delay for a peer that was already silent', () => {
     const failed = createPathsPair(false);
     failed.network.failAll('ice-failed');
     failed.b.mesh.close();
@@ -97,7 +97,7 @@ describe('a link over two paths', () => {
     for (const { a } of [failed, killed]) expect(a.log).toEqual(['up b', 'down b lost']);
   });
 
-  it.each([true, false])('goes down at once when the peer is closed or leaves; relayed: %s', (isRelayed) => {
+  it.each([true, false])('goes down immediately when the peer closes or leaves (relayed: %s)', (isRelayed) => {
     const closed = createPathsPair(isRelayed);
     closed.b.events.dispatchEvent(new Event('pagehide'));
     closed.clock.advance(10);
@@ -111,7 +111,7 @@ describe('a link over two paths', () => {
     ]);
   });
 
-  it.each([true, false])('ends when nobody wants it any more; relayed: %s', (isRelayed) => {
+  it.each([true, false])('closes when both sides release it (relayed: %s)', (isRelayed) => {
     const { clock, a, b } = createPathsPair(isRelayed);
     a.mesh.release('b', 'test');
     clock.advance(100);
@@ -125,13 +125,13 @@ describe('a link over two paths', () => {
     ]);
   });
 
-  it('begins anew with the next page of a peer that was killed: that gets nothing that was for the one before', () => {
+  it("starts a new link with a killed peer's next page and does not send it old frames", () => {
     const { clock, network, signals, open, a, b } = createPathsPair(false);
     a.send('b', 'control', 1);
     clock.advance(10);
     network.connections[1]?.vanish();
     b.mesh.close();
-    // Its WebRTC does not get through, so only the relay tells of it.
+    // The new page cannot connect by WebRTC, so it is discovered only through the relay.
     signals.gone = true;
     const again = open('b');
     again.mesh.want('a', 'test');
@@ -141,7 +141,7 @@ describe('a link over two paths', () => {
     expect([a.log, again.got.control]).toEqual([['up b', 'down b replaced', 'up b'], [2]]);
   });
 
-  it('keeps no more than a lane holds for a peer that does not answer, and takes more once it has', () => {
+  it("buffers at most one lane's capacity for an unresponsive peer and accepts more after an acknowledgement", () => {
     const { clock, packets, a, b } = createPathsPair(true);
     packets.passOn = () => [];
     const outcomes = upTo(2 * QUEUE_LIMITS.control.framesMax).map((number) => a.send('b', 'control', number));
@@ -154,7 +154,7 @@ describe('a link over two paths', () => {
     expect(b.got.control).toEqual(upTo(taken + 1));
   });
 
-  it('tells a peer whose mark can’t be read', () => {
+  it('reports a violation for a malformed marker', () => {
     const { clock, a, b } = createPathsPair(false);
     a.mesh.send('b', 'protocol', Uint8Array.of(0xc1, 0xc1, 7));
     clock.advance(10);
@@ -162,7 +162,7 @@ describe('a link over two paths', () => {
   });
 
   it.each(upTo(30))(
-    'brings each frame once and in order while it is up, whatever the paths do: seed %i',
+    'delivers each frame exactly once and in order under random path failures (seed %i)',
     (seed) => {
       const random = seedRandom(seed, 'paths');
       const { clock, network, packets, a, b } = createPathsPair(seed % 2 === 0);
@@ -178,7 +178,7 @@ describe('a link over two paths', () => {
       ];
       const directions = [[a, 'b', b, 'a'] as const, [b, 'a', a, 'b'] as const].map(([from, to, at]) => {
         const next = { control: 0, protocol: 0, bulk: 0 };
-        // A number may be missing only where a link has begun.
+        // A gap in the numbers is allowed only where a new link started.
         const firsts = new Set<string>();
         from.mesh.on({ onUp: () => lanes.map((lane) => firsts.add(`${lane} ${next[lane]}`)) });
         at.mesh.on({ onUp: () => lanes.map((lane) => firsts.add(`${lane} at ${at.got[lane].length}`)) });

@@ -5,18 +5,21 @@ import { toAll } from '../mesh-listeners.js';
 import type { LinkInfo, LinkState, Mesh, MeshListener, PathMesh, Scheduler, SendOutcome } from '../types.js';
 import { Handover, type PathName } from './handover.js';
 
-/** WebRTC begins this much earlier than the relay, as the better family does in RFC 8305: in a good network the server carries nothing. */
+/**
+ * WebRTC starts this much earlier than the relay, like the preferred address family in RFC 8305. On a good
+ * network the server therefore relays nothing.
+ */
 export const HEAD_START_MS = 400;
-/** The relay is kept until WebRTC has worked for so long: the peer has moved by then, too. */
+/** The relay stays open until WebRTC has worked for this long, by which time the peer has switched too. */
 export const RELAY_KEPT_MS = 5_000;
 const EPOCH_BYTES = 8;
 const OWNER = 'paths';
 const NO_LINK: LinkInfo = { state: 'closed', generation: 0, roundTripMs: null, problem: null };
 
 export type PathsOptions = {
-  /** Null in a browser that has no WebRTC. */
+  /** The WebRTC mesh, or null if the browser does not support WebRTC. */
   readonly webrtc: PathMesh | null;
-  /** Whether the server relays at all. */
+  /** Returns whether the server offers a relay. */
   readonly hasRelay: () => boolean;
   readonly scheduler: Scheduler;
   readonly identity: Pick<IdentityPort, 'randomBytes'>;
@@ -26,11 +29,14 @@ type Peer = {
   readonly handover: Handover;
   readonly owners: Set<string>;
   wantsRelay: boolean;
-  /** Set while the wish for the relay is about to turn. */
+  /** Cancels the pending timer that will request or release the relay. Null if none is pending. */
   cancelTurn: (() => void) | null;
 };
 
-/** One mesh of two: each link takes WebRTC where that works, and the relay until it does and whenever it does not. */
+/**
+ * Combines the WebRTC mesh and the relay mesh. Each link uses WebRTC whenever it works and the relay
+ * otherwise.
+ */
 export class Paths implements Mesh {
   readonly #options: PathsOptions;
   readonly #meshes = new Map<PathName, PathMesh>();
@@ -46,7 +52,7 @@ export class Paths implements Mesh {
     if (options.webrtc !== null) this.#add('webrtc', options.webrtc);
   }
 
-  /** Takes the relay's mesh, which may come later: a page does not wait for its code. */
+  /** Adds the relay mesh. It may be added late, because the page does not wait for its code to load. */
   addRelay(relay: PathMesh): void {
     if (this.#isClosed) return relay.close();
     this.#add('relay', relay);
@@ -77,7 +83,7 @@ export class Paths implements Mesh {
   links(): ReadonlyMap<string, LinkInfo> {
     const byPath = { webrtc: this.#options.webrtc?.links(), relay: this.#meshes.get('relay')?.links() };
     const links = new Map<string, LinkInfo>();
-    // Of a link that is down, WebRTC's tries tell the most.
+    // For a link that is down, WebRTC's attempts are the most informative, so they take precedence.
     for (const [id, tried] of new Map([...(byPath.relay ?? []), ...(byPath.webrtc ?? [])])) {
       const path = this.#peers.get(id)?.handover.path ?? null;
       const info = (path && byPath[path]?.get(id)) ?? tried;
@@ -96,7 +102,7 @@ export class Paths implements Mesh {
   }
 
   goodbye(kind: 'crash' | 'leave'): void {
-    // The end of one path must not ask for the other.
+    // Closing one path must not trigger a request for the other.
     this.#isParting = true;
     for (const mesh of this.#meshes.values()) mesh.goodbye(kind);
     for (const { handover } of this.#peers.values()) handover.end('released');
@@ -175,7 +181,7 @@ export class Paths implements Mesh {
     return works(this.#options.webrtc?.stateOf(id));
   }
 
-  /** Something about this peer is another: chooses the path, and asks for the relay or lets it go. */
+  /** Re-evaluates a peer after a change: selects the best path, and requests or releases the relay. */
   #look(id: string): void {
     const peer = this.#peers.get(id);
     if (peer === undefined || this.#isParting) return;
@@ -207,7 +213,7 @@ function works(state: LinkState | undefined): boolean {
   return state === 'direct' || state === 'turn';
 }
 
-/** `state`: as the mesh of that path has it, which does not know that it is one of two. */
+/** Converts the `state` reported by a single-path mesh into the state of the combined link. */
 function stateOn(path: PathName | null, state: LinkState): LinkState {
   if (path === null) return works(state) || state === 'silent' ? 'connecting' : state;
   return path === 'relay' && works(state) ? 'relayed' : state;

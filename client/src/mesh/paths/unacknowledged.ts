@@ -1,10 +1,10 @@
 import { type Lane, QUEUE_LIMITS } from '../../framing/index.js';
 
-/** The frames of one lane that the peer may not have yet, kept for the next path. */
+/** Holds one lane's unacknowledged frames so that they can be resent on a new path. */
 export class Unacknowledged {
   readonly #lane: Lane;
   readonly frames: Uint8Array[] = [];
-  /** The number of the first of them. */
+  /** The sequence number of the first buffered frame. */
   first = 0;
   #bytes = 0;
 
@@ -12,7 +12,10 @@ export class Unacknowledged {
     this.#lane = lane;
   }
 
-  /** No more is kept than a new path takes at once, behind the marks that go first. */
+  /**
+   * Returns true if the frame fits. The buffer never holds more than a new path can queue at once, allowing
+   * for the markers that are sent first.
+   */
   hasRoomFor(frame: Uint8Array): boolean {
     const { framesMax, bytesMax } = QUEUE_LIMITS[this.#lane];
     return this.frames.length < framesMax - 16 && this.#bytes + frame.length <= bytesMax - 4096;
@@ -23,7 +26,10 @@ export class Unacknowledged {
     this.#bytes += frame.length;
   }
 
-  /** The peer has so many frames. */
+  /**
+   * Discards the frames that the peer has received. `count` is the total number that it has received on this
+   * lane.
+   */
   acknowledge(count: number): void {
     if (count <= this.first) return;
     for (const frame of this.frames.splice(0, count - this.first)) this.#bytes -= frame.length;

@@ -8,18 +8,21 @@ import { virtualIdentity } from '../virtual-identity.js';
 import { VirtualClock, VirtualNetwork, VirtualRelay } from '../virtual-network.js';
 import { Paths } from './paths.js';
 
-/* Pages with both paths, in virtual time, for tests. The relay's keys and ciphers are the real ones. */
+/* Test pages with both WebRTC and the relay, in virtual time. The relay uses real keys and ciphers. */
 
 export type Packet = { readonly from: string; readonly to: string; readonly bytes: Uint8Array };
 
-/** The signaling server as a relay. */
+/** A fake of the signaling server's packet relay. */
 export class VirtualPackets {
   readonly #clock: VirtualClock;
   readonly #handlers = new Map<string, (from: string, packet: Uint8Array) => void>();
   readonly #onBack: (() => void)[] = [];
   readonly sent: Packet[] = [];
   latencyMs = 2;
-  /** What the server makes of a packet: none, or any number of packets. */
+  /**
+   * Maps each incoming packet to the packets that the server delivers. Tests override it to drop, duplicate
+   * or modify packets.
+   */
   passOn: (packet: Packet) => readonly Packet[] = (packet) => [packet];
 
   constructor(clock: VirtualClock) {
@@ -38,7 +41,7 @@ export class VirtualPackets {
     };
   }
 
-  /** All pages have a new connection, and it passes on everything. */
+  /** Simulates every page reconnecting to the server, and restores normal forwarding. */
   comeBack(): void {
     this.passOn = (packet) => [packet];
     for (const handler of this.#onBack) handler();
@@ -60,9 +63,9 @@ export type PathsPage = {
   readonly mesh: Mesh;
   readonly events: EventTarget;
   readonly log: string[];
-  /** The numbers that have come on each lane, of whichever peer. */
+  /** The numbers of the frames received on each lane, from any peer. */
   readonly got: Record<Lane, number[]>;
-  /** Sends a frame of so many bytes that begins with a number. */
+  /** Sends a frame of the given size that starts with `number`. */
   send(peer: string, lane: Lane, number: number, bytes?: number): ReturnType<Mesh['send']>;
   stateOf(peer: string): string;
 };
@@ -115,7 +118,10 @@ function watch(mesh: Mesh, events: EventTarget): PathsPage {
   };
 }
 
-/** Two pages that want each other, a second later. `isIsolated`: WebRTC gets no connection up. */
+/**
+ * Creates two pages that request a link to each other, then advances time by one second. If `isWebRtcBlocked`
+ * is true, WebRTC connections never come up.
+ */
 export function createPathsPair(
   isIsolated: boolean,
   prepare?: (world: ReturnType<typeof createPathsWorld>) => void,

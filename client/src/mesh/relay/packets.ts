@@ -6,13 +6,15 @@ import { equalBytes } from '@quorate/shared/core';
 import type { Tampering } from '../types.js';
 
 /*
- * What goes through the server:
+ * The format of packets relayed by the server:
  *
- *   packet := SIGNAL value                      as between tabs that set up WebRTC, with a key in the place of a description
+ *   packet := SIGNAL value
  *           | SEALED route[4] connection[8] number:u32 ciphertext tag[16]
  *
- * `route` is a hash of sender and receiver, `connection` the beginning of the receiver's key. Each direction has a key of its own
- * for ChaCha20-Poly1305 (RFC 8439), which also vouches for the header. `number` is the nonce, and counts from 1.
+ * Signals are the same as for WebRTC, with a public key in place of the session description. `route` is a
+ * hash of the sender and receiver ids, and `connection` is a prefix of the receiver's key. Each direction has
+ * its own ChaCha20-Poly1305 key (RFC 8439), which also authenticates the header. `number` is the nonce and
+ * counts from 1.
  */
 export const SIGNAL = 0;
 export const SEALED = 1;
@@ -25,15 +27,18 @@ const NONCE_BYTES = 12;
 export const KEY_BYTES = 32;
 export const PACKET_NUMBER_MAX = 0xffff_ffff;
 
-/** One end of a connection: a tab's id, and its key for this connection. */
+/** One end of a relay connection: the tab's id and its public key for this connection. */
 export type End = { readonly id: string; readonly key: Uint8Array };
 
-/** The packets that go one way. Both ends make the same one: the sender seals with it, the receiver opens. */
+/**
+ * Encrypts or decrypts the packets for one direction of a relay connection. Both ends derive the same key;
+ * the sender calls `seal` and the receiver calls `open`.
+ */
 export class Direction {
   readonly #key: Uint8Array;
-  /** The header up to the number. */
+  /** The fixed part of the header, which precedes the packet number. */
   readonly #prefix: Uint8Array;
-  /** The number of the last packet that was sealed, or opened. */
+  /** The number of the last packet that was sealed or opened. */
   number = 0;
 
   constructor(secret: Uint8Array, from: End, to: End) {
@@ -55,7 +60,10 @@ export class Direction {
     return packet;
   }
 
-  /** The plaintext, or why the packet is not believed. Null for one of an earlier connection of the same two, which is nobody's fault. */
+  /**
+   * Decrypts a packet. Returns the plaintext, or the reason why the packet was rejected. Returns null for a
+   * harmless leftover from an earlier connection between the same two tabs.
+   */
   open(packet: Uint8Array): Uint8Array | Tampering | null {
     const isSame = (from: number, to: number): boolean =>
       equalBytes(packet.subarray(from, to), this.#prefix.subarray(from, to));
@@ -66,7 +74,7 @@ export class Direction {
     try {
       plaintext = this.#cipher(packet).decrypt(packet.subarray(HEADER_BYTES));
     } catch {
-      // The library throws for one reason here: the tag does not fit.
+      // The library throws here only if the authentication tag does not match.
       return 'changed';
     }
     const number = new DataView(packet.buffer, packet.byteOffset).getUint32(NUMBER_AT);

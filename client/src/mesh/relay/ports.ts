@@ -1,20 +1,25 @@
-/** Packets to and from other tabs through the signaling server, which may lose any of them. */
+/** Sends packets to other tabs through the signaling server and receives theirs. Any packet may be lost. */
 export type PacketPort = {
   readonly self: string;
   send(to: string, packet: Uint8Array<ArrayBuffer>): void;
-  /** `from` is the server's word. */
+  /** Registers the packet handler. `from` is set by the server and is not authenticated. */
   onPacket(handler: (from: string, packet: Uint8Array) => void): void;
-  /** The connection to the server is there again: what was sent last may never have left. */
+  /**
+   * Registers a handler for when the connection to the server is restored. The most recent packets may not
+   * have been sent.
+   */
   onBack(handler: () => void): void;
 };
 
-/** A key pair of X25519 (RFC 7748), made for one connection. */
+/** An ephemeral X25519 key pair (RFC 7748) for one connection. */
 export type KeyShare = {
-  /** 32 bytes. */
+  /** The public key, 32 bytes. */
   readonly publicKey: Uint8Array;
-  /** Answers with the secret that it shares with the other key's owner; with null where that is no key to agree with. */
+  /**
+   * Calls `done` with the secret shared with the owner of `otherKey`, or with null if that key is invalid.
+   */
   agree(otherKey: Uint8Array, done: (secret: Uint8Array | null) => void): void;
 };
 
-/** Answers later, and with null where the browser has failed. */
+/** Generates a key pair asynchronously and calls `done` with it, or with null if the browser fails. */
 export type KeyShareFactory = (done: (share: KeyShare | null) => void) => void;

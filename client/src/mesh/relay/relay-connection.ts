@@ -22,8 +22,9 @@ export type RelayConnectionOptions = {
 type Keyed = { readonly keys: Fingerprints; readonly inward: Direction; readonly stream: Stream };
 
 /**
- * A connection through the signaling server. Offer and answer are fresh X25519 keys, and they stand for the fingerprints in the link's
- * proof: a server that puts its own in their place is found as one that comes between two ends of DTLS is.
+ * An end-to-end encrypted connection through the signaling server. The offer and answer are ephemeral X25519
+ * keys, which take the place of certificate fingerprints in the link's identity proof. A server that
+ * substitutes its own keys is therefore detected like a DTLS man in the middle.
  */
 export class RelayConnection implements Connection {
   readonly #options: RelayConnectionOptions;
@@ -53,7 +54,7 @@ export class RelayConnection implements Connection {
     this.#agree();
   }
 
-  /** Takes a sealed packet that the server says is the peer's. */
+  /** Handles an encrypted packet that the server attributes to the peer. */
   receive(packet: Uint8Array): void {
     if (this.#keyed === null) return;
     const { inward, stream } = this.#keyed;
@@ -95,7 +96,8 @@ export class RelayConnection implements Connection {
       if (secret === null) return this.#fail();
       if (this.#isDestroyed) return;
       this.#keyed = this.#key(secret, { local: share.publicKey, remote });
-      // The other side is ready with the first packet: what it sent before could not be opened here.
+      // The responder becomes ready on the first packet, because the initiator could not decrypt anything
+      // that it sent earlier.
       if (this.#options.initiator) this.#becomeReady();
       else this.#events.onSignal({ type: 'answer', sdp: bytesToHex(share.publicKey) });
     });
@@ -128,7 +130,8 @@ export class RelayConnection implements Connection {
 
   #end(end: ConnectionEnd): void {
     if (this.#isDestroyed) return;
-    // Without a last word: the peer would take it for this page's end, and give up a link that has another path.
+    // Stop without sending `close`. The peer would take it to mean that this page has gone, and drop a link
+    // that has another path.
     this.#keyed?.stream.stop();
     this.destroy();
     this.#events.onEnd(end);

@@ -16,10 +16,15 @@ export type RelayMeshOptions = Omit<MeshOptions, 'signal' | 'connect'> & {
   readonly newKeyShare: KeyShareFactory;
 };
 
-/** A mesh like that of WebRTC, with the same tries and proofs, whose signals and connections are packets through the server. */
+/**
+ * Creates a mesh whose signals and connections are packets relayed by the server. It retries and
+ * authenticates in the same way as the WebRTC mesh.
+ */
 export function createRelayMesh(options: RelayMeshOptions): PathMesh {
   const { packets } = options;
-  /** The newest to each peer. One that lingers after its goodbye has no more to hear. */
+  /**
+   * The newest connection to each peer. An older one that lingers after its goodbye needs no more packets.
+   */
   const connections = new Map<string, RelayConnection>();
   const connect: ConnectionFactory = ({ peer, initiator }, events) => {
     const onDestroy = (): void => {
@@ -29,7 +34,10 @@ export function createRelayMesh(options: RelayMeshOptions): PathMesh {
     connections.set(peer, connection);
     return connection;
   };
-  /** The last signal to each peer that has sent no sealed packet since. The mesh's own next try may be many seconds away. */
+  /**
+   * The last signal sent to each peer that has not sent an encrypted packet since. It is resent on
+   * reconnection, because the mesh's next retry may be many seconds away.
+   */
   const unanswered = new Map<string, Uint8Array<ArrayBuffer>>();
   packets.onBack(() => {
     for (const [to, packet] of unanswered) packets.send(to, packet);
@@ -52,7 +60,10 @@ export function createRelayMesh(options: RelayMeshOptions): PathMesh {
   return createMesh({ ...options, signal, connect });
 }
 
-/** What can't be read goes on as a signal without content, which the mesh refuses as it does all bad ones. */
+/**
+ * Decodes a signal packet. An undecodable packet becomes an empty signal, which the mesh rejects like any
+ * other invalid one.
+ */
 function readSignal(packet: Uint8Array): [generation: number, data: unknown] {
   try {
     const value = decodeValue(packet.subarray(1));

@@ -12,7 +12,10 @@ import { PROBE_EVERY_MS, PROBES_MAX } from './stream.js';
 const bytesIn = (packets: readonly Packet[]): number =>
   packets.reduce((sum, { bytes }) => sum + bytes.length, 0);
 
-/** A relayed link over which `a` sends a hundred frames, while the server does this to what `a` sends. */
+/**
+ * Sends 100 frames from `a` over a relayed link while the server applies the given function to each of `a`'s
+ * packets.
+ */
 function through(passOn: (packet: Packet, count: number) => readonly Packet[]) {
   const pair = createPathsPair(true);
   const { clock, packets, a } = pair;
@@ -26,8 +29,8 @@ function through(passOn: (packet: Packet, count: number) => readonly Packet[]) {
   return { ...pair, told: [...new Set(pair.b.log)] };
 }
 
-describe('the server in the relay', () => {
-  it('reads nothing, and gets no packet above its limit', () => {
+describe('an untrusted relay server', () => {
+  it('sees no plaintext and receives no packet above its size limit', () => {
     const { clock, packets, a, b } = createPathsPair(true);
     a.send('b', 'protocol', 7, 1_000_000);
     clock.advance(1_000);
@@ -38,17 +41,17 @@ describe('the server in the relay', () => {
     );
   });
 
-  it('can drop packets: they are sent again, and nobody is named', () => {
+  it('can drop packets, which are retransmitted without a tampering report', () => {
     const random = seedRandom(1, 'loss');
     const { b, told } = through((packet) => (nextInt(random, 1, 4) === 1 ? [] : [packet]));
     expect([b.got.protocol, told]).toEqual([upTo(100), ['up a']]);
   });
 
-  it('ends no direct link by dropping the goodbye of a relay that is no longer needed', () => {
+  it('cannot end a direct link by dropping the goodbye of a relay connection that is no longer needed', () => {
     const { clock, network, packets, a, b } = createPathsPair(true);
     network.stuck = false;
     while (a.stateOf('b') !== 'direct') clock.advance(100);
-    // It is known by its length: seal and head are 46 bytes, its segment's 4.
+    // Recognise the goodbye by its length: 46 bytes of packet overhead plus 4 bytes of framing.
     const isGoodbye = ({ bytes }: Packet): boolean => bytes.length === 46 + 4 + goodbye.length;
     const goodbye = encodeLinkMessage({ type: 'goodbye', reason: 'released' });
     packets.passOn = (packet) => (isGoodbye(packet) ? [] : [packet]);
@@ -64,7 +67,7 @@ describe('the server in the relay', () => {
     ['number', 16],
     ['content', 20],
     ['tag', -1],
-  ])('is named where it changes a packet’s %s', (_, at) => {
+  ])("is detected when it modifies a packet's %s", (_, at) => {
     const flip = ({ bytes, ...route }: Packet): Packet => ({
       ...route,
       bytes: bytes.with(at, (bytes.at(at) ?? 0) ^ 1),
@@ -73,19 +76,19 @@ describe('the server in the relay', () => {
     expect([b.got.protocol, told]).toEqual([upTo(100), ['up a', 'changed a']]);
   });
 
-  it('is named where it cuts a packet short', () => {
+  it('is detected when it truncates a packet', () => {
     const { b, told } = through((packet, count) => [
       { ...packet, bytes: packet.bytes.subarray(0, count === 5 ? 3 : undefined) },
     ]);
     expect([b.got.protocol, told]).toEqual([upTo(100), ['up a', 'changed a']]);
   });
 
-  it('is named where it repeats packets', () => {
+  it('is detected when it duplicates packets', () => {
     const { b, told } = through((packet) => [packet, packet]);
     expect([b.got.protocol, told]).toEqual([upTo(100), ['up a', 'late a']]);
   });
 
-  it('is named where it swaps two', () => {
+  it('is detected when it reorders two packets', () => {
     const held: Packet[] = [];
     const { b, told } = through((packet, count) => {
       if (count % 10 !== 0) return [packet, ...held.splice(0)];
@@ -95,7 +98,7 @@ describe('the server in the relay', () => {
     expect([b.got.protocol, told]).toEqual([upTo(100), ['up a', 'late a']]);
   });
 
-  it('is named where it brings a packet to another tab, in another name, or back to its sender', () => {
+  it("is detected when it changes a packet's recipient or sender, or reflects it", () => {
     const { clock, packets, open, a, b } = createPathsPair(true);
     const c = open('c');
     for (const peer of ['a', 'b']) c.mesh.want(peer, 'test');
@@ -116,7 +119,7 @@ describe('the server in the relay', () => {
     ]);
   });
 
-  it('gets nothing believed that it has kept from an earlier link of the same two', () => {
+  it('cannot replay packets from an earlier link between the same two tabs', () => {
     const { clock, packets, open, a, b } = through((packet) => [packet]);
     const kept = packets.sent.filter(({ from, bytes }) => from === 'a' && bytes[0] === SEALED);
     b.events.dispatchEvent(new Event('pagehide'));
@@ -128,11 +131,14 @@ describe('the server in the relay', () => {
     expect([a.stateOf('b'), again.got.protocol, again.log]).toEqual(['relayed', [], ['up a']]);
   });
 
-  it('is found by both where it puts keys of its own between them', () => {
+  it('is detected by both tabs when it substitutes its own keys', () => {
     const { a, b } = createPathsPair(true, ({ clock, packets }) => {
       const ends = new Map<string, RelayConnection>();
       const keys = { a: new Uint8Array(32).fill(1), b: new Uint8Array(32).fill(2) };
-      /** The liar's connection to `peer`, in the name of the other. What it opens goes on by its other connection. */
+      /**
+       * The attacker's connection to `peer`, on which it poses as `other`. It forwards what it decrypts over
+       * its other connection.
+       */
       const endTo = (peer: 'a' | 'b', other: 'a' | 'b'): RelayConnection => {
         const ignore = (): void => undefined;
         const send = (to: string, bytes: Uint8Array): void => packets.deliver({ from: other, to, bytes });
@@ -177,7 +183,7 @@ describe('the server in the relay', () => {
 });
 
 describe('a relayed link', () => {
-  it('outlasts a server that is away for some seconds, and loses nothing', () => {
+  it('survives a server outage of a few seconds without losing frames', () => {
     const { clock, packets, a, b } = createPathsPair(true);
     packets.passOn = () => [];
     for (const number of upTo(100)) {
@@ -189,7 +195,7 @@ describe('a relayed link', () => {
     expect([b.got.protocol, a.log, a.stateOf('b')]).toEqual([upTo(100), ['up b'], 'relayed']);
   });
 
-  it('is given up where the server stays away, and comes back with it', () => {
+  it('goes down during a long server outage and recovers when the server returns', () => {
     const { clock, packets, a } = createPathsPair(true);
     packets.passOn = () => [];
     clock.advance((PROBES_MAX + 4) * PROBE_EVERY_MS);
@@ -199,7 +205,7 @@ describe('a relayed link', () => {
     expect(a.stateOf('b')).toBe('relayed');
   });
 
-  it('has no more under way than its window', () => {
+  it('keeps no more bytes in flight than the window allows', () => {
     const { clock, packets, a } = createPathsPair(true);
     packets.passOn = () => [];
     packets.sent.length = 0;
@@ -208,7 +214,7 @@ describe('a relayed link', () => {
     expect(bytesIn(packets.sent)).toBeLessThan(WINDOW_BYTES + signalingLimits.relayPacketBytesMax);
   });
 
-  it('sends little more than a full server lets through', () => {
+  it('limits retransmissions when the server is congested', () => {
     const { clock, packets, a, b } = createPathsPair(true);
     const [bytesPerMs, startMs] = [200, clock.now()];
     let passed = 0;
@@ -224,7 +230,7 @@ describe('a relayed link', () => {
     expect(bytesIn(packets.sent)).toBeLessThan(3_000_000);
   });
 
-  it('brings a protocol’s frame before the telemetry that waits', () => {
+  it('delivers a protocol frame ahead of queued telemetry', () => {
     const { clock, packets, a, b } = createPathsPair(true);
     for (const number of upTo(100)) a.send('b', 'bulk', number, 10_000);
     clock.advance(10);

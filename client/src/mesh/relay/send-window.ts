@@ -1,6 +1,9 @@
 import type { ChannelName } from '../../framing/index.js';
 
-/** What may be under way to one peer: the server holds it while that peer's network is slow. */
+/**
+ * Maximum number of bytes in flight to one peer. The server has to buffer them while that peer's network is
+ * slow.
+ */
 export const WINDOW_BYTES = 64 * 1024;
 const WINDOW_MESSAGES_MAX = 64;
 
@@ -8,17 +11,18 @@ export type Outgoing = {
   readonly sequence: number;
   readonly channel: ChannelName;
   readonly bytes: Uint8Array;
-  /** The packet that carried it last. */
+  /** The number of the packet that most recently carried this message. */
   packet: number;
 };
 
 /**
- * The messages that the peer has not acknowledged, sent again by go-back-N. The server keeps the packets' order, so a message is lost
- * once a later packet has arrived without it. Each loss halves the window, as in TCP: a server that is full gets less, not more.
+ * Tracks unacknowledged messages and retransmits them using go-back-N. The server preserves packet order, so
+ * a message is lost once a later packet has arrived without it. As in TCP, each loss halves the window, which
+ * reduces the load on a congested server.
  */
 export class SendWindow {
   readonly #messages: Outgoing[] = [];
-  /** So many of them, from the first on, are under way. */
+  /** The number of messages at the front of the queue that are in flight. */
   #underWay = 0;
   #bytesUnderWay = 0;
   #messagesMax = WINDOW_MESSAGES_MAX;
@@ -29,7 +33,7 @@ export class SendWindow {
     return this.#messages;
   }
 
-  /** Some message waits for room in the window. */
+  /** True if a message is waiting because the window is full. */
   get isShut(): boolean {
     return this.#underWay < this.#messages.length;
   }
@@ -40,7 +44,7 @@ export class SendWindow {
     this.bytes[channel] += bytes.length;
   }
 
-  /** Sends what the window has room for. `send` answers with the packet's number. */
+  /** Sends as many messages as the window allows. `send` returns the packet number. */
   flush(send: (message: Outgoing) => number): void {
     for (const message of this.#messages.slice(this.#underWay)) {
       if (this.#underWay >= this.#messagesMax || this.#bytesUnderWay >= WINDOW_BYTES) return;
@@ -50,7 +54,10 @@ export class SendWindow {
     }
   }
 
-  /** The peer has all messages before `sequence`, and `packet` is the last that it has seen. Answers whether it has got any more. */
+  /**
+   * Handles an acknowledgement: the peer has all messages before `sequence`, and `packet` is the last packet
+   * that it saw. Returns true if any new messages were acknowledged.
+   */
   acknowledge(sequence: number, packet: number): boolean {
     let count = 0;
     for (const message of this.#messages) {

@@ -5,23 +5,33 @@ import { type Direction, PACKET_NUMBER_MAX } from './packets.js';
 import { SendWindow } from './send-window.js';
 
 /*
- * What a sealed packet holds:
+ * The plaintext of an encrypted packet:
  *
  *   plaintext := kind:u8 sequence:u32 expected:u32 seen:u32 message
  *
- * Each one acknowledges: `expected` is the sequence number of the message that its sender waits for, `seen` the last packet that it got.
+ * Every packet carries an acknowledgement. `expected` is the sequence number of the next message that its
+ * sender needs, and `seen` is the number of the last packet that it received.
  */
 const kinds = ['acknowledgement', 'main', 'bulk', 'probe', 'close'] as const;
 type Kind = (typeof kinds)[number];
 const HEAD_BYTES = 13;
 const NOTHING = new Uint8Array(0);
 
-/** An acknowledgement waits so long for a message to ride on, unless so much has come. */
+/**
+ * An acknowledgement waits up to this long to be piggybacked on a message, unless the `ACKNOWLEDGE_AFTER`
+ * threshold is reached first.
+ */
 const ACKNOWLEDGE_WITHIN_MS = 100;
 const ACKNOWLEDGE_AFTER = { bytes: 16 * 1024, messages: 8 } as const;
-/** Longer than a hidden tab's timers are apart, by which its acknowledgements go. */
+/**
+ * The interval between probes for unacknowledged messages. It exceeds a hidden tab's timer interval, which
+ * delays that tab's acknowledgements.
+ */
 export const PROBE_EVERY_MS = 1_500;
-/** Then the peer is given up, after about as long as WebRTC takes. Counted, so that a page that has slept gives up nobody. */
+/**
+ * The connection fails after this many unanswered probes, which takes about as long as a WebRTC timeout.
+ * Counting probes rather than time means that a suspended page does not drop its peers.
+ */
 export const PROBES_MAX = 12;
 
 export type StreamContext = Pick<ConnectionEvents, 'onMessage' | 'onWritable' | 'onEnd'> & {
@@ -30,13 +40,16 @@ export type StreamContext = Pick<ConnectionEvents, 'onMessage' | 'onWritable' | 
   readonly send: (packet: Uint8Array<ArrayBuffer>) => void;
 };
 
-/** Two ordered, reliable channels over packets that may be lost: so it outlasts a server that is full, or a new connection to it. */
+/**
+ * Provides two ordered, reliable channels over packets that may be lost, so a connection survives server
+ * congestion and reconnects.
+ */
 export class Stream {
   readonly #context: StreamContext;
   readonly #window = new SendWindow();
   #expected = 0;
   #seen = 0;
-  /** What has come since the last packet went out. */
+  /** What has been received since the last packet was sent, and so is not yet acknowledged. */
   #owed = { bytes: 0, messages: 0 };
   #cancelAcknowledgement: (() => void) | null = null;
   #cancelProbe: (() => void) | null = null;
@@ -52,23 +65,28 @@ export class Stream {
     this.#flush();
   }
 
-  /** While the window is shut it counts as full: frames then wait in the link, which batches them and knows what is urgent. */
+  /**
+   * Reports the buffer as full while the window is blocked. Frames then wait in the link, which batches and
+   * prioritises them.
+   */
   bufferedBytes(channel: ChannelName): number {
     return this.#window.isShut ? Number.POSITIVE_INFINITY : this.#window.bytes[channel];
   }
 
-  /** Takes what was opened; `number`: its packet's. Only the peer can have written it. */
+  /** Handles the decrypted contents of packet `number`. Only the peer can have written them. */
   receive(plaintext: Uint8Array, number: number): void {
     const kind = kinds[plaintext[0] ?? kinds.length];
     if (kind === undefined || plaintext.length < HEAD_BYTES) return this.#fail();
     const head = new DataView(plaintext.buffer, plaintext.byteOffset);
-    // A close without a goodbye says that the page has gone: so it counts only where nothing before it was lost.
+    // A close without a goodbye means that the page has gone, so trust it only if no earlier message was
+    // lost.
     if (kind === 'close')
       return head.getUint32(1) === this.#expected ? this.#context.onEnd({ by: 'peer' }) : this.#fail();
     this.#seen = number;
     const isNext = (kind === 'main' || kind === 'bulk') && head.getUint32(1) === this.#expected;
     if (isNext) this.#expected += 1;
-    // The sender of bulk waits for each message to arrive, and the sender of what is out of turn has to learn of a loss.
+    // Acknowledge immediately if the sender is waiting to send more bulk data, or if it needs to learn of a
+    // loss.
     if (kind !== 'acknowledgement') this.#owe(plaintext.length, !isNext || kind === 'bulk');
     const hasMoved = this.#window.acknowledge(head.getUint32(5), head.getUint32(9));
     if (hasMoved) {
@@ -81,7 +99,7 @@ export class Stream {
     if (hasMoved && !this.#isClosed) this.#context.onWritable('main');
   }
 
-  /** Sends once more what may not have arrived, a goodbye above all, and then that nothing follows. */
+  /** Retransmits all unacknowledged messages, in particular a goodbye, then sends `close` and stops. */
   close(): void {
     if (this.#isClosed) return;
     for (const { channel, sequence, bytes } of this.#window.unacknowledged)
@@ -90,7 +108,7 @@ export class Stream {
     this.stop();
   }
 
-  /** Ends it without a word. */
+  /** Stops the stream without notifying the peer. */
   stop(): void {
     this.#isClosed = true;
     this.#cancelProbe?.();
@@ -125,7 +143,7 @@ export class Stream {
   #emit(kind: Kind, sequence = 0, message: Uint8Array = NOTHING): number {
     const { outward, send, scheduler } = this.#context;
     if (this.#isClosed) return outward.number;
-    // No nonce may come twice under one key.
+    // A nonce must never be reused with the same key.
     if (outward.number === PACKET_NUMBER_MAX) {
       scheduler.soon(() => this.#fail());
       return outward.number;

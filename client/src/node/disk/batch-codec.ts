@@ -1,12 +1,16 @@
 import { type DiskBatch, DiskError } from '@quorate/shared/host';
 import { decodeOwnValue } from '@quorate/shared/wire';
 
-/** Reads a group of batches back, as `encodeValue` wrote it. Throws `DiskError` `corrupt` where the bytes are something else. */
+/**
+ * Decodes a group of batches written by `encodeValue`. Throws a `corrupt` `DiskError` if the bytes are
+ * invalid.
+ */
 export function decodeBatches(bytes: Uint8Array): readonly DiskBatch[] {
   try {
-    // Nobody else writes there; the log's checksums, or the database, vouch for the bytes.
+    // No validation is needed: only this node writes here, and the log's checksums or the database guarantee
+    // integrity.
     return decodeOwnValue(bytes) as DiskBatch[];
   } catch (error) {
-    throw new DiskError('corrupt', 'a record of the disk cannot be read', error);
+    throw new DiskError('corrupt', 'a disk record cannot be decoded', error);
   }
 }

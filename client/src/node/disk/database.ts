@@ -2,13 +2,16 @@ import { DiskError } from '@quorate/shared/host';
 import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from 'idb';
 import { ask } from '../../browser/index.js';
 
-/* The database that a node's disk is, for those who don't write to it. */
+/* The schema of a node's IndexedDB disk, and the operations that do not write records. */
 
 export type Holder = {
   readonly owner: string;
-  /** The generation of the identity's lease; never falls. */
+  /** The generation of the identity's lease. It never decreases. */
   readonly generation: number;
-  /** Counts the openings, so that a worker thought dead can't write beside its successor. */
+  /**
+   * Incremented each time the disk is opened, so that a worker presumed dead cannot write alongside its
+   * successor.
+   */
   readonly session: number;
 };
 
@@ -18,12 +21,15 @@ export interface Schema extends DBSchema {
 }
 
 const prefix = 'quorate-disk-';
-/** Rises with the codec of the records, as the version in the header of an OPFS log does. */
+/**
+ * The database version. Increment it when the record encoding changes, like the version in the OPFS log
+ * header.
+ */
 const version = 2;
 
-/** Whether there is a disk of this node that was opened at least once. */
+/** Returns whether this node has an IndexedDB disk that has been opened at least once. */
 export async function hasIndexedDbDisk(nodeId: string): Promise<boolean> {
-  // Firefox can list since 126.
+  // Firefox supports listing databases only from version 126.
   if (typeof indexedDB.databases === 'function') {
     const databases = await indexedDB.databases();
     if (!databases.some(({ name }) => name === prefix + nodeId)) return false;
@@ -31,19 +37,22 @@ export async function hasIndexedDbDisk(nodeId: string): Promise<boolean> {
   const database = await openDatabase(nodeId);
   const holder = await database.get('holder', 'holder');
   database.close();
-  // Looking has made it, where one can't look without.
+  // If databases cannot be listed, opening this one has just created it, so remove it again.
   if (holder === undefined) await removeIndexedDbDisk(nodeId);
   return holder?.owner === nodeId;
 }
 
-/** A connection that is being closed has ended its transactions by then. */
+/** How long to wait for a closing connection to finish its transactions. */
 const closingMs = 1_000;
 
-/** Removes a node's disk; whoever has it open finds it lost. Throws `DiskError` `held` when that one does not let go. */
+/**
+ * Deletes a node's disk; a worker that has it open gets `lost`. Throws a `held` `DiskError` if that worker
+ * does not close it.
+ */
 export function removeIndexedDbDisk(nodeId: string): Promise<void> {
   return new Promise((resolve, reject) => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    // One that is being closed blocks, too, but only until its last transaction has ended.
+    // A closing connection also blocks deletion, but only until its last transaction ends.
     const blocked = (): void => {
       const held = new DiskError('held', `the disk of node ${nodeId} is open`);
       timer = setTimeout(() => reject(held), closingMs);
@@ -59,7 +68,7 @@ export async function openDatabase(nodeId: string): Promise<IDBPDatabase<Schema>
     return await ask(async () =>
       openDB<Schema>(`${prefix}${nodeId}`, version, {
         upgrade: (database) => {
-          // Nobody can read what an older version wrote: that node's disk is lost.
+          // Records from an older version cannot be read, so the node's disk is discarded.
           for (const name of [...database.objectStoreNames]) database.deleteObjectStore(name);
           database.createObjectStore('groups');
           database.createObjectStore('holder');

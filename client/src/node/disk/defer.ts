@@ -8,8 +8,8 @@ port2.onmessage = () => {
 };
 
 /**
- * Calls back in a later turn, after the messages that have already come, and without the 4 ms that nested timers take: so
- * the writes of all these messages share a flush, and a lone write waits for nothing.
+ * Runs a callback in a later task, after already queued messages and without the 4 ms delay of nested timers.
+ * The writes caused by those messages then share one flush, while a single write is not delayed.
  */
 export function defer(callback: () => void): void {
   if (waiting.length === 0) port1.postMessage(null);

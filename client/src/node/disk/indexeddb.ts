@@ -16,12 +16,14 @@ import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';
 import { isWorthRewriting } from './wal.js';
 
 /*
- * The same log as in OPFS, with the database for its file: one record a group, one strict transaction a record. The
- * database does the checksums and the atomicity; `holder` says who may write.
+ * Stores the same log as the OPFS disk in IndexedDB, with one record per group of batches and one strict
+ * transaction per record. The database provides checksums and atomicity. The `holder` record determines who
+ * may write.
  */
 /**
- * Opens node `nodeId`'s log in IndexedDB, on any thread. Throws `DiskError`: `succeeded` when a higher generation than
- * the fence's has opened it, `lost`, `corrupt`, `io`. A later opening ends this one: its writes fail with `succeeded`.
+ * Opens a node's log in IndexedDB; works on any thread. Throws a `DiskError`: `superseded` if a higher
+ * generation than the fence's has opened it, or `lost`, `corrupt` or `io`. If the disk is opened again later,
+ * this instance's writes fail with `superseded`.
  */
 export async function openIndexedDbDisk(nodeId: string, options: OpenDiskOptions = {}): Promise<OpenedDisk> {
   const database = await openDatabase(nodeId);
@@ -30,7 +32,7 @@ export async function openIndexedDbDisk(nodeId: string, options: OpenDiskOptions
     const areas = new Map<string, DiskArea>();
     let bytes = 0;
     for (const [at, group] of groups.entries()) {
-      if (keys[at] !== (keys[0] ?? 0) + at) throw new DiskError('corrupt', 'a record of the disk is missing');
+      if (keys[at] !== (keys[0] ?? 0) + at) throw new DiskError('corrupt', 'a disk record is missing');
       for (const batch of decodeBatches(group)) replayBatch(areas, batch);
       bytes += group.length;
     }
@@ -42,7 +44,7 @@ export async function openIndexedDbDisk(nodeId: string, options: OpenDiskOptions
   }
 }
 
-/** Makes this opening the only one that may write, and reads everything, in one transaction. */
+/** Makes this opening the only writer and reads all records, in one transaction. */
 async function takeOver(database: IDBPDatabase<Schema>, owner: string, options: OpenDiskOptions) {
   const transaction = database.transaction(['groups', 'holder'], 'readwrite', { durability: 'strict' });
   const found = await transaction.objectStore('holder').get('holder');
@@ -62,10 +64,12 @@ async function takeOver(database: IDBPDatabase<Schema>, owner: string, options: 
   return { holder, created: found === undefined, groups: values, keys };
 }
 
-/** Commits with the bare interface: a promise a step would cost a turn of the event loop each. */
+/**
+ * Commits groups using the raw IndexedDB API, because a promise per step would cost an event loop turn each.
+ */
 class Device implements DiskDevice {
   readonly #holder: Holder;
-  /** Null where the browser has closed it. */
+  /** The connection, or null if the browser has closed it. */
   #database: IDBDatabase | null = null;
   #next: number;
   #bytes: number;
@@ -78,7 +82,10 @@ class Device implements DiskDevice {
     this.#use(database);
   }
 
-  /** Phones that wake up undo what was under way, and may close the database: what has failed is written once more, on a new connection. */
+  /**
+   * A phone that wakes up aborts pending transactions and may close the database, so a failed write is
+   * retried once on a new connection.
+   */
   readonly commit: DiskDevice['commit'] = (batches, state, done) => {
     const database = this.#database;
     if (this.#isLost) return done(lost(), 0);
@@ -98,14 +105,14 @@ class Device implements DiskDevice {
   readonly #writeAnew: DiskDevice['commit'] = (batches, state, done) => {
     openDatabase(this.#holder.owner).then(
       (database) => this.#write(this.#use(database), batches, state, done),
-      (error: unknown) => done(inDiskTerms(error, 'the disk could not be opened again'), 0),
+      (error: unknown) => done(inDiskTerms(error, 'the disk could not be reopened'), 0),
     );
   };
 
   #use(opened: IDBPDatabase<Schema>): IDBDatabase {
     const database = unwrap(opened);
     this.#database = database;
-    // Someone removes this disk.
+    // The disk is being deleted.
     database.onversionchange = () => {
       this.#isLost = true;
       database.close();
@@ -147,7 +154,8 @@ class Device implements DiskDevice {
       } else {
         written = this.#put(groups, batches);
       }
-      // Asked last, so that the write is already under way: who was succeeded takes it back.
+      // Check the holder last so that the write is already in progress. A superseded writer aborts the
+      // transaction.
       const asked: IDBRequest<unknown> = transaction.objectStore('holder').get('holder');
       asked.onsuccess = () => {
         if (asked.result === undefined) failure = lost();
@@ -183,7 +191,7 @@ function lost(): DiskError {
 }
 
 function succeeded(): DiskError {
-  return new DiskError('succeeded', 'another tab has become this node: this one has to stop');
+  return new DiskError('succeeded', 'another tab has taken over this node, so this tab must stop');
 }
 
 function inDiskTerms(error: unknown, message: string): DiskError {

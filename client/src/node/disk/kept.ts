@@ -9,7 +9,7 @@ export async function hasDisk(nodeId: string): Promise<boolean> {
   return (await hasIndexedDbDisk(nodeId)) || (await hasOpfsDisk(nodeId));
 }
 
-/** Removes a node's disk, wherever it is. Throws `DiskError` `held` when it is open. */
+/** Deletes a node's disk from both IndexedDB and OPFS. Throws a `held` `DiskError` if the disk is open. */
 export async function removeDisk(nodeId: string): Promise<void> {
   await removeIndexedDbDisk(nodeId);
   await removeOpfsDisk(nodeId);

@@ -23,7 +23,7 @@ function stubOpfs(getDirectory: () => Promise<unknown>): void {
   vi.stubGlobal('navigator', { storage: { getDirectory } });
 }
 
-/** An OPFS whose files have these contents, and open as `open` says. */
+/** Creates a fake OPFS directory whose files have the given contents and are opened by calling `open`. */
 function directoryOf(contents: Uint8Array<ArrayBuffer>, open: () => Promise<unknown>) {
   const directory = {
     getDirectoryHandle: async () => directory,
@@ -52,7 +52,7 @@ test.each(['UnknownError', 'SecurityError'])(
   },
 );
 
-test('a returning node waits for a slow OPFS, and for a previous worker that is slow to exit', async () => {
+test('waits for a slow OPFS and for a slowly exiting previous worker when a node restarts', async () => {
   const start = Date.now();
   const reached = new DiskError('corrupt', 'the files were opened');
   const directory = directoryOf(new Uint8Array(), async () => {
@@ -69,7 +69,7 @@ test('a returning node waits for a slow OPFS, and for a previous worker that is 
   expect(await settle(openDisk('node', { mustExist: true, heldTimeoutMs: 30_000 }))).toBe(reached);
 });
 
-test('a log with a damaged header is an existing disk, not a lost one', async () => {
+test('treats a log with a damaged header as an existing disk, not a lost one', async () => {
   vi.useRealTimers();
   stubOpfs(async () => directoryOf(new Uint8Array(500), vi.fn()));
   expect(await hasDisk('node')).toBe(true);

@@ -6,9 +6,9 @@ import { hasOpfsApi, isOpfsAvailable, openOpfsDisk } from './opfs.js';
 import { hasOpfsDisk } from './opfs-folder.js';
 
 /**
- * Opens node `nodeId`'s disk, or makes it: in OPFS where this worker can, else in IndexedDB. An old disk is opened where
- * it is, never doubled. Waits for a previous worker that is exiting. Throws `DiskError`: `held`, `lost` (only with
- * `mustExist`), `succeeded`, `corrupt`, `io`.
+ * Opens or creates a node's disk, using OPFS if this worker can and IndexedDB otherwise. An existing disk is
+ * opened where it is and never duplicated. Waits for a previous worker that is exiting. Throws a `DiskError`:
+ * `held`, `lost` (only with `mustExist`), `superseded`, `corrupt` or `io`.
  */
 export async function openDisk(nodeId: string, options: OpenDiskOptions = {}): Promise<OpenedDisk> {
   // A node that once fell back to IndexedDB stays there, whether or not OPFS works now.
@@ -18,7 +18,7 @@ export async function openDisk(nodeId: string, options: OpenDiskOptions = {}): P
   try {
     return await openOpfsDisk(nodeId, options);
   } catch (error) {
-    // A new node may have its disk where the browser lets it.
+    // If the browser refuses OPFS, a node that has no disk yet can use IndexedDB instead.
     const isRefused = error instanceof DiskError && error.code === 'io' && !(await hasOpfsDisk(nodeId));
     if (!isRefused) throw error;
     return openIndexedDbDisk(nodeId, options);

@@ -1,20 +1,23 @@
 import type { Disk, DiskStats } from '@quorate/shared/host';
 
-/** A disk of this browser, open and held by this worker. */
+/** A browser-backed disk that this worker has opened for exclusive use. */
 export type OpenedDisk = {
   readonly disk: Disk & { stats(): DiskStats };
   readonly kind: 'opfs' | 'indexeddb';
-  /** There was none before: a node's first start, or its disk is lost. */
+  /** True if the disk did not exist before, because this is the node's first start or its disk was lost. */
   readonly created: boolean;
 };
 
-/** The generation of the identity's holder. A disk that a higher one has opened takes no more writes of a lower one. */
+/**
+ * A fencing token: the generation of the identity's lease. Once a higher generation has opened a disk, writes
+ * from lower ones are rejected.
+ */
 export type DiskFence = { readonly generation: number };
 
 export type OpenDiskOptions = {
-  /** Only IndexedDB checks it; an OPFS file can't be open twice. */
+  /** The fencing token. Only IndexedDB checks it, since an OPFS file cannot be opened twice. */
   readonly fence?: DiskFence | null;
-  /** Fails with `lost` instead of making a new disk. */
+  /** If true, fail with `lost` instead of creating a new disk. */
   readonly mustExist?: boolean;
   /** How long to wait for another worker to release the OPFS files. Default: 2 s. */
   readonly heldTimeoutMs?: number;

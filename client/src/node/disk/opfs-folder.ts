@@ -1,7 +1,7 @@
 import { DiskError } from '@quorate/shared/host';
 import { headerBytes, readHeader } from './wal-header.js';
 
-/* Where the disks of this origin's nodes lie, for those who don't open them. */
+/* The location of this origin's OPFS disks, and the operations that do not open them. */
 
 export const rootName = 'quorate-disks';
 export const fileNames = ['log-0', 'log-1'] as const;
@@ -21,7 +21,7 @@ export async function hasOpfsDisk(nodeId: string): Promise<boolean> {
   return false;
 }
 
-/** Removes a node's disk. Throws `DiskError` `held` when it is open. */
+/** Deletes a node's OPFS disk. Throws a `held` `DiskError` if the disk is open. */
 export async function removeOpfsDisk(nodeId: string): Promise<void> {
   const root = await findRoot().catch((cause: unknown) => {
     console.warn('OPFS is unavailable, so nothing is removed from it:', cause);

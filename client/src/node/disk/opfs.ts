@@ -5,7 +5,10 @@ import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';
 import { fileNames, nameOf, rootName, unlessMissing } from './opfs-folder.js';
 import { openWal, type WalFile, type WalFiles } from './wal.js';
 
-/** A killed holder's handles are free after some 5 ms, a closed tab's after 30-100 ms. */
+/**
+ * The retry interval for locked files. A killed worker's handles are released after about 5 ms, and a closed
+ * tab's after 30-100 ms.
+ */
 const heldRetryMs = 10;
 const defaultHeldTimeoutMs = 2_000;
 /** A new node uses IndexedDB if OPFS takes longer than this. An existing disk has no alternative, and so no timeout. */
@@ -26,8 +29,9 @@ export function isOpfsAvailable(): Promise<boolean> {
 }
 
 /**
- * Opens node `nodeId`'s write-ahead log in the origin-private file system; in a dedicated worker only. Throws
- * `DiskError`: `held` when another worker has it open for longer than a holder takes to die, `lost`, `corrupt`, `io`.
+ * Opens a node's write-ahead log in the origin private file system (OPFS). Works only in a dedicated worker.
+ * Throws a `DiskError`: `held` if another worker keeps the files open beyond the timeout, or `lost`,
+ * `corrupt` or `io`.
  */
 export async function openOpfsDisk(nodeId: string, options: OpenDiskOptions = {}): Promise<OpenedDisk> {
   const handles = await openHandles(nodeId, options).catch((error: unknown) => {
@@ -117,9 +121,9 @@ function walFile(handle: FileSystemSyncAccessHandle): WalFile {
     },
     write: (at, bytes) => {
       const count = handle.write(bytes, { at });
-      // A full disk takes a part and reports no error.
+      // A full disk writes only some of the bytes and reports no error.
       if (count !== bytes.length)
-        throw new DiskError('io', `the disk took ${count} of ${bytes.length} bytes`);
+        throw new DiskError('io', `the disk wrote only ${count} of ${bytes.length} bytes`);
     },
     truncate: (size) => handle.truncate(size),
     flush: () => handle.flush(),

@@ -3,11 +3,16 @@ import type { StoredImage } from '@quorate/shared/host';
 import { removeDisk } from './kept.js';
 import { openDisk } from './open.js';
 
-/* The worker of the check before class. It answers with null where the disk works, else with why not. */
+/*
+ * The worker that tests storage for the network check. It posts null if the disk works, and the error message
+ * otherwise.
+ */
 
 const area = 'check';
 
-/** Opens the disk, writes to it if there is a value, and closes it. Answers with what it held before. */
+/**
+ * Opens the disk, writes `value` unless it is null, and closes the disk. Returns the previously stored value.
+ */
 async function visit(nodeId: string, value: Uint8Array | null): Promise<Uint8Array | undefined> {
   const { disk } = await openDisk(nodeId, { mustExist: value === null });
   try {
@@ -32,7 +37,7 @@ async function tryDisk(): Promise<void> {
   try {
     await visit(nodeId, value);
     const read = await visit(nodeId, null);
-    if (read === undefined || bytesToHex(read) !== bytesToHex(value)) throw new Error('it has lost a write');
+    if (read === undefined || bytesToHex(read) !== bytesToHex(value)) throw new Error('the disk lost a write');
   } finally {
     await removeDisk(nodeId);
   }

@@ -1,15 +1,20 @@
 import { crc32c } from './crc32c.js';
 
-/** The first bytes of a file of the log. Of two files, the valid header of the higher generation is the current one. */
+/**
+ * The header at the start of each write-ahead log file. Of the two files, the one with a valid header and the
+ * higher generation is current.
+ */
 export type WalHeader = {
   readonly generation: number;
-  /** Drawn anew for each file; begins every checksum in it. */
+  /** A random value, new for each file, that seeds every checksum in it. */
   readonly salt: number;
-  /** The node whose disk this is. */
+  /** The id of the node that owns this disk. */
   readonly owner: string;
 };
 
-/* magic:u32 version:u32 generation:f64 salt:u32 ownerLength:u8 owner (39 bytes, padded) checksum:u32 */
+/*
+ * Header layout: magic:u32 version:u32 generation:f64 salt:u32 ownerLength:u8 owner[39, padded] checksum:u32
+ */
 export const headerBytes = 64;
 const magic = 0x4c41_5751;
 const version = 2;
@@ -19,7 +24,7 @@ const ownerBytesMax = checksumAt - ownerAt;
 
 export function encodeHeader({ generation, salt, owner }: WalHeader): Uint8Array<ArrayBuffer> {
   const name = new TextEncoder().encode(owner);
-  if (name.length > ownerBytesMax) throw new RangeError(`a disk's owner has at most ${ownerBytesMax} bytes`);
+  if (name.length > ownerBytesMax) throw new RangeError(`a disk's owner id must be at most ${ownerBytesMax} bytes`);
   const bytes = new Uint8Array(headerBytes);
   const view = new DataView(bytes.buffer);
   view.setUint32(0, magic, true);
@@ -32,7 +37,7 @@ export function encodeHeader({ generation, salt, owner }: WalHeader): Uint8Array
   return bytes;
 }
 
-/** Null for what is no whole header of this version. */
+/** Parses a log file header. Returns null unless the bytes are a complete, valid header of this version. */
 export function readHeader(bytes: Uint8Array): WalHeader | null {
   if (bytes.length < headerBytes) return null;
   const view = new DataView(bytes.buffer, bytes.byteOffset, headerBytes);

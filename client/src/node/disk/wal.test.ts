@@ -9,7 +9,10 @@ import { headerBytes } from './wal-header.js';
 class PowerCut extends Error {}
 
 type Write = { readonly at: number; readonly bytes: Uint8Array };
-/** Writes that a platform has made durable without a flush: all, none, or, in an order of its own, the newest. */
+/**
+ * Which writes survive a power failure: all of them, only the flushed ones, or the flushed ones plus the
+ * newest (out of order).
+ */
 type Kept = 'everything' | 'flushed' | 'newest';
 
 function overwrite(file: Uint8Array, { at, bytes }: Write): Uint8Array {
@@ -19,12 +22,15 @@ function overwrite(file: Uint8Array, { at, bytes }: Write): Uint8Array {
   return grown;
 }
 
-/** Two files whose power can be cut at any call, in the middle of a write, with or without what was not yet flushed. */
+/**
+ * Simulates two files that can lose power at any call, including in the middle of a write, with or without
+ * losing unflushed data.
+ */
 class Machine {
   callsLeft = Number.POSITIVE_INFINITY;
   #contents: [Uint8Array, Uint8Array];
   #durable: [Uint8Array, Uint8Array];
-  /** The last write of each file that was not yet flushed. */
+  /** The most recent unflushed write to each file. */
   readonly #newest: [Write | null, Write | null] = [null, null];
 
   constructor(contents: readonly [Uint8Array, Uint8Array] = [new Uint8Array(), new Uint8Array()]) {
@@ -36,7 +42,7 @@ class Machine {
     return [this.#file(0), this.#file(1)];
   }
 
-  /** The log that a restart finds. */
+  /** Returns the file contents that a restart would find. */
   after(kept: Kept): readonly [Uint8Array, Uint8Array] {
     if (kept === 'everything') return this.#contents;
     if (kept === 'flushed') return this.#durable;
@@ -104,7 +110,7 @@ function lastOf(areas: ReadonlyMap<string, DiskArea>): number {
   return last;
 }
 
-/** A log of five frames, and where each begins. */
+/** Returns a log with five frames, and the offset at which each frame starts. */
 function written(): { contents: readonly [Uint8Array, Uint8Array]; boundaries: number[] } {
   const machine = new Machine();
   const { wal } = open(machine);
@@ -117,11 +123,11 @@ function written(): { contents: readonly [Uint8Array, Uint8Array]; boundaries: n
 }
 
 describe('the write-ahead log', () => {
-  it('uses CRC-32C, as its check value says', () => {
+  it('computes the standard CRC-32C check value', () => {
     expect(crc32c(new TextEncoder().encode('123456789'))).toBe(0xe306_9283);
   });
 
-  it('reads back every kind of batch, however large', () => {
+  it('round-trips every kind of batch, including very large ones', () => {
     const batches: DiskBatch[] = [
       {
         area: 'a',
@@ -147,14 +153,14 @@ describe('the write-ahead log', () => {
     expect(decodeBatches(encodeValue([{ area: 'a', ops: many }]))[0]?.ops).toHaveLength(many.length);
   });
 
-  it('refuses to read a group that ends early or goes on too long', () => {
+  it('rejects a group that is truncated or has trailing bytes', () => {
     const bytes = encodeValue([batch(1)]);
     for (let length = 0; length < bytes.length; length += 1)
       expect(() => decodeBatches(bytes.subarray(0, length))).toThrow(DiskError);
     expect(() => decodeBatches(Uint8Array.of(...bytes, 1))).toThrow(DiskError);
   });
 
-  it('is created empty, and found again with its owner', () => {
+  it('creates an empty log and reopens it for the same owner', () => {
     const machine = new Machine();
     expect(open(machine).created).toBe(true);
     const again = open(new Machine(machine.after('flushed')));
@@ -162,13 +168,13 @@ describe('the write-ahead log', () => {
     expect(again.areas.size).toBe(0);
   });
 
-  it('is lost when it must exist and does not, and is not made then', () => {
+  it('fails with lost and creates nothing when a log that must exist is missing', () => {
     const machine = new Machine();
     expect(() => openWal(machine.files, { owner, mustExist: true, newSalt })).toThrow('is empty');
     expect(machine.after('everything')[0]).toHaveLength(0);
   });
 
-  it('refuses the disk of another node', () => {
+  it("rejects another node's disk", () => {
     const machine = new Machine();
     open(machine);
     expect(() => openWal(machine.files, { owner: 'someone-else', mustExist: true, newSalt })).toThrow(
@@ -176,7 +182,7 @@ describe('the write-ahead log', () => {
     );
   });
 
-  it('cut at any byte, ends with the last frame that is whole, and goes on from there', () => {
+  it('recovers to the last complete frame after truncation at any byte and accepts further writes', () => {
     const { contents, boundaries } = written();
     for (let size = headerBytes; size <= contents[0].length; size += 1) {
       const machine = new Machine([contents[0].slice(0, size), contents[1]]);
@@ -189,7 +195,7 @@ describe('the write-ahead log', () => {
     }
   });
 
-  it('with a tail of zeros or of noise behind the last frame, drops the tail', () => {
+  it('discards zeros or garbage after the last frame', () => {
     const { contents } = written();
     for (const tail of [
       new Uint8Array(4096),
@@ -199,7 +205,7 @@ describe('the write-ahead log', () => {
     }
   });
 
-  it('with any bit flipped before the last frame, says that it is corrupt; within the last, cuts that one', () => {
+  it('reports corruption for a bit flip before the last frame and truncates the last frame for a flip inside it', () => {
     const { contents, boundaries } = written();
     const lastAt = boundaries[4] ?? 0;
     for (let bit = 0; bit < contents[0].length * 8; bit += 1) {
@@ -220,7 +226,7 @@ describe('the write-ahead log', () => {
     }
   });
 
-  it('takes no frame from inside a value for one of its own', () => {
+  it('does not mistake a frame embedded in a value for a real frame', () => {
     const { contents, boundaries } = written();
     const forged = contents[0].slice(boundaries[1], boundaries[3]);
     const machine = new Machine();
@@ -230,14 +236,17 @@ describe('the write-ahead log', () => {
     expect(open(new Machine([torn, new Uint8Array()])).areas.size).toBe(0);
   });
 
-  it('says that it is corrupt when its records contradict each other', () => {
+  it('reports corruption when records contradict each other', () => {
     const machine = new Machine();
     open(machine).wal.commit([batch(1), batch(3)], stateOf(new Map()));
     expect(() => open(machine)).toThrow('contradict');
   });
 });
 
-/** Creates, writes three frames, rewrites twice with a frame after each; answers with the batches that completed. */
+/**
+ * Opens the log, writes three frames, then compacts twice with one more frame after each. Calls `note` after
+ * each completed batch.
+ */
 function work(machine: Machine, note: (last: number) => void): void {
   const { wal, areas } = open(machine);
   let next = lastOf(areas) + 1;
@@ -254,9 +263,9 @@ function work(machine: Machine, note: (last: number) => void): void {
   for (const step of [plain, plain, plain, rewriting, plain, rewriting, plain]) step();
 }
 
-describe('the write-ahead log when the power fails', () => {
+describe('the write-ahead log after a power failure', () => {
   it.each(['everything', 'flushed', 'newest'] as const)(
-    'at any call, holds every group that completed and none in part (%s was kept)',
+    'keeps every completed group and no partial group, whichever call fails (surviving writes: %s)',
     (kept) => {
       for (let calls = 0; ; calls += 1) {
         const machine = new Machine();
@@ -281,7 +290,7 @@ describe('the write-ahead log when the power fails', () => {
     },
   );
 
-  it('finds the same content after a rewrite, in a smaller file', () => {
+  it('keeps the same contents in a smaller file after compaction', () => {
     const machine = new Machine();
     const { wal, areas } = open(machine);
     areas.set('run/server', new DiskArea());

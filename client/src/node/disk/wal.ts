@@ -5,17 +5,24 @@ import { crc32c } from './crc32c.js';
 import { encodeHeader, headerBytes, readHeader, type WalHeader } from './wal-header.js';
 
 /*
- * A write-ahead log in two files, of which one is current. A file is a header and frames:
- *   frame   magic:u32 sequence:u32 length:u32 checksum:u32 payload
- * A frame is one group of batches, and is flushed before the next is written. So only the last frame can be torn; it is
- * cut off. A bad frame with a good one behind it has been damaged later: nothing can be trusted, and nothing is guessed.
- * The checksum begins with the file's salt, so that bytes of another file, or chosen by a stranger, are never a frame.
+ * A write-ahead log stored in two files, one of which is current. Each file is a header followed by frames:
  *
- * To compact, the live state goes to the other file, is flushed, and only then that file gets its header, with the next
- * generation: the valid header of the highest generation says which file is current, at every moment.
+ *   frame := magic:u32 sequence:u32 length:u32 checksum:u32 payload
+ *
+ * A frame holds one group of batches and is flushed before the next is written. Only the last frame can
+ * therefore be torn, and recovery truncates it. An invalid frame followed by a valid one means later
+ * corruption, so recovery fails instead of guessing. Checksums are seeded with the file's salt, so bytes from
+ * another file or from an attacker are never mistaken for a frame.
+ *
+ * Compaction writes the live state to the other file and flushes it before writing that file's header with
+ * the next generation. At every moment, the valid header with the highest generation identifies the current
+ * file.
  */
 
-/** A file as the log needs it. Calls throw when the platform fails; `write` writes everything or throws. */
+/**
+ * The file operations that the write-ahead log needs. They throw on platform errors, and `write` either
+ * writes everything or throws.
+ */
 export type WalFile = {
   size(): number;
   read(at: number, length: number): Uint8Array;
@@ -27,9 +34,9 @@ export type WalFiles = readonly [WalFile, WalFile];
 
 const frameMagic = 0x5157_4652;
 const frameHeaderBytes = 16;
-/** Below this, a log is not worth rewriting. */
+/** A log smaller than this is never compacted. */
 const rewriteBytesMin = 4 * 1024 * 1024;
-/** A log is rewritten when it is so many times as large as what it holds. */
+/** A log is compacted when it is this many times larger than its live state. */
 const rewriteFactor = 3;
 
 export function isWorthRewriting(logBytes: number, state: DiskState): boolean {
@@ -39,20 +46,23 @@ export function isWorthRewriting(logBytes: number, state: DiskState): boolean {
 export type OpenedWal = {
   readonly wal: Wal;
   readonly areas: Map<string, DiskArea>;
-  /** The files were empty: a node's first start, or its disk is lost. */
+  /** True if the files were empty, because this is the node's first start or its disk was lost. */
   readonly created: boolean;
 };
 
 export type WalOptions = {
-  /** Written into a new log, and must be that of an old one. */
+  /** The owning node's id. It is written into a new log and must match that of an existing one. */
   readonly owner: string;
-  /** Fails with `lost` instead of making a new log. */
+  /** If true, fail with `lost` instead of creating a new log. */
   readonly mustExist: boolean;
-  /** Draws 32 random bits. */
+  /** Returns 32 random bits. */
   readonly newSalt: () => number;
 };
 
-/** Opens the log and reads what it holds; cuts a torn tail. Throws `DiskError` `corrupt` or `lost`, and the files' errors. */
+/**
+ * Opens the log, reads its contents and truncates a torn final frame. Throws a `corrupt` or `lost`
+ * `DiskError`, or any error from the files.
+ */
 export function openWal(files: WalFiles, { owner, mustExist, newSalt }: WalOptions): OpenedWal {
   const headers = files.map((file) => readHeader(file.read(0, headerBytes)));
   const [first, second] = headers;
@@ -89,7 +99,7 @@ export class Wal {
     this.#newSalt = newSalt;
   }
 
-  /** The current file's size. */
+  /** The size of the current file in bytes. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -101,7 +111,7 @@ export class Wal {
     file.flush();
   }
 
-  /** Reads all frames of the current file, and cuts a torn one off its end. */
+  /** Replays all frames of the current file and truncates a torn final frame. */
   recover(): Map<string, DiskArea> {
     const file = this.#files[this.#current];
     const size = file.size();
@@ -121,7 +131,10 @@ export class Wal {
     return areas;
   }
 
-  /** Makes a group durable and answers with the bytes written; rewrites the log when too much of it is dead. */
+  /**
+   * Durably appends a group of batches and returns the number of bytes written. Compacts the log instead if
+   * most of it is obsolete.
+   */
   commit(batches: readonly DiskBatch[], state: DiskState): number {
     if (isWorthRewriting(this.#bytes, state)) return this.rewrite(state);
     const file = this.#files[this.#current];
@@ -130,7 +143,10 @@ export class Wal {
     return written;
   }
 
-  /** Writes the state, which includes the group to commit, to the other file and makes that one current. */
+  /**
+   * Compacts the log by writing `state`, which includes the group being committed, to the other file and
+   * making that file current.
+   */
   rewrite(state: DiskState): number {
     const old = this.#files[this.#current];
     const other = this.#current === 0 ? 1 : 0;
@@ -171,7 +187,10 @@ export class Wal {
     return this.#isWhole(frame) ? frame.subarray(frameHeaderBytes) : null;
   }
 
-  /** Bytes after a bad frame are the rest of a torn one, unless a good frame of this file is among them. */
+  /**
+   * Throws if a valid frame follows the invalid one. Otherwise the tail is just the remainder of a torn
+   * write.
+   */
   #requireNothingBehind(tail: Uint8Array): void {
     for (let at = 1; at + frameHeaderBytes <= tail.length; at += 1) {
       const length = frameLength(tail.subarray(at, at + frameHeaderBytes), null);
@@ -179,7 +198,7 @@ export class Wal {
       if (!this.#isWhole(tail.subarray(at, at + frameHeaderBytes + length))) continue;
       throw new DiskError(
         'corrupt',
-        `a record of the disk is damaged, at byte ${this.#bytes}, and later ones are not`,
+        `the disk record at byte ${this.#bytes} is damaged but is followed by valid records`,
       );
     }
   }
@@ -195,7 +214,10 @@ export class Wal {
   }
 }
 
-/** The payload's length as a frame's header says, or null when this is no header, or not that of frame `sequence`. */
+/**
+ * Returns the payload length from a frame header. Returns null if the bytes are not a header or, when
+ * `sequence` is given, have another sequence number.
+ */
 function frameLength(header: Uint8Array, sequence: number | null): number | null {
   const view = new DataView(header.buffer, header.byteOffset, header.length);
   if (view.getUint32(0, true) !== frameMagic) return null;

@@ -6,56 +6,71 @@ import { type Hold, takeHold } from './hold.js';
 import { nextName } from './names.js';
 import { canKeep, identities } from './store.js';
 
-/** A key pair that no room knows yet. */
+/** A node's id and key pair, not yet associated with any room. */
 export type FreshIdentity = {
   readonly nodeId: NodeId;
-  /** Ed25519, 32 bytes. */
+  /** The Ed25519 public key, 32 bytes. */
   readonly publicKey: Uint8Array<ArrayBuffer>;
   sign(bytes: Uint8Array): Promise<Uint8Array>;
   readonly keys: StoredKeys;
 };
 
-/** This tab's identity, held by it alone until `release` or its end. `keys` are for its worker, which signs for the lab. */
+/**
+ * An identity that this tab holds exclusively until it calls `release` or closes. `keys` are passed to the
+ * node worker, which signs protocol messages.
+ */
 export type Identity = FreshIdentity & {
   readonly room: string;
-  /** The name asked for, or the first one with a number that no live tab of this browser holds. */
+  /** The requested name or, if a live tab of this browser holds it, the first free numbered variant. */
   readonly name: string;
-  /** Rises with each tab that becomes this node: the fence of its disk. */
+  /** Increases each time a tab claims this node. It is the fencing token for the node's disk. */
   readonly generation: number;
-  /** Lets go of the identity; the disk must have been closed before. */
+  /** Releases the identity. The node's disk must be closed first. */
   release(): void;
 };
 
 export type Claim = {
   readonly identity: Identity;
-  /** Whether this node was here before; `disk-lost`: it was, but without its disk it can't come back, so this is a new one. */
+  /**
+   * Whether the node existed before. `disk-lost` means that it did but its disk is gone, so a new node was
+   * created in its place.
+   */
   readonly origin: 'new' | 'returning' | 'disk-lost';
 };
 
 export type ClaimOptions = {
   readonly room: string;
   readonly name: string;
-  /** The node to be, when the room was opened under its id: one kept under this room and name is replaced. */
+  /**
+   * The identity to use, if the room was already opened under its id. It replaces any identity stored for
+   * this room and name.
+   */
   readonly fresh?: FreshIdentity;
-  /** A former holder may be alive or dead: its lock has to come free, or on plain http its lease to run out. */
+  /**
+   * Called while waiting for a previous holder that may be dead. Its lock must be released or, over plain
+   * HTTP, its lease must expire.
+   */
   readonly onWaiting?: (waiting: { readonly name: string; readonly remainingMs: number }) => void;
-  /** On plain http: this tab had slept, another has become the node, and this one must stop. */
+  /**
+   * Called over plain HTTP if another tab took over the node while this tab was suspended. This tab must then
+   * stop.
+   */
   readonly onSucceeded?: () => void;
 };
 
-/** A tab with so many numbered names before it is no classroom's. */
+/** Maximum number of numbered names to try. No real classroom needs more. */
 const namesMax = 200;
 
 export class TooManyTabs extends Error {
   override readonly name = 'TooManyTabs';
 }
 
-/** Makes a node that is in no room yet. `claimIdentity` keeps it. */
+/** Creates an identity that is not in any room yet. Pass it to `claimIdentity` to store it. */
 export async function createIdentity(): Promise<FreshIdentity> {
   return withKeys(await newKeys());
 }
 
-/** The keys of a page that only watches: nothing is kept of it. */
+/** Creates a temporary identity for a page that only observes. It is never stored. */
 export async function createVisitor(): Promise<FreshIdentity> {
   return withKeys(await generateKeys());
 }
@@ -66,9 +81,10 @@ async function newKeys(): Promise<StoredKeys> {
 }
 
 /**
- * Becomes the node that this browser keeps for the room and name; a new one where there is none, or when its disk is
- * gone. While a live tab is that node, the next number is tried ("tiger 2"). Takes up to 6 s where a holder says nothing: it
- * is frozen, or on plain http it was killed. Throws `TooManyTabs` and `BrowserError`.
+ * Claims the identity that this browser stores for the room and name, or creates one if there is none or its
+ * disk is gone. If a live tab holds the name, the next number is tried ("tiger 2"). Takes up to 6 s if a
+ * holder does not respond because it is frozen or, over plain HTTP, was killed. Throws `TooManyTabsError` or
+ * `BrowserError`.
  */
 export async function claimIdentity(options: ClaimOptions): Promise<Claim> {
   let name = options.name;
@@ -97,7 +113,7 @@ async function become(name: string, hold: Hold, options: ClaimOptions): Promise<
   if (kept !== undefined && fresh !== undefined && kept.nodeId !== fresh.nodeId)
     await removeDisk(kept.nodeId);
   const returns = kept !== undefined && fresh === undefined && (await mayHaveDisk(kept.nodeId));
-  // A key that can't be used now is no reason to become another node.
+  // Fail if the stored key is temporarily unusable, rather than replacing the node with a new one.
   if (returns) await ask(() => signWith(kept, new Uint8Array(1)));
   const { publicKey, privateKey } = returns ? kept : (fresh?.keys ?? (await newKeys()));
   const node = withKeys({ publicKey, privateKey });
@@ -112,7 +128,10 @@ async function become(name: string, hold: Hold, options: ClaimOptions): Promise<
   };
 }
 
-/** Only a disk that is known to be gone ends an identity. If the check fails, the node returns and its worker reports the disk's error. */
+/**
+ * Returns false only if the disk is known to be gone. If the check fails, the identity is kept and the node's
+ * worker reports the disk error.
+ */
 function mayHaveDisk(nodeId: NodeId): Promise<boolean> {
   return ask(() => hasDisk(nodeId)).catch((cause: unknown) => {
     console.warn('The node’s disk could not be checked:', cause);

@@ -1,22 +1,23 @@
 /*
- * Asks the other tabs of this browser who holds a name. A live holder answers at once, even in a hidden tab: messages are
- * not throttled, unlike timers. A frozen or dead one does not answer.
+ * Pings the other tabs of this browser to find out whether one of them holds a name. A live holder replies
+ * immediately, even in a hidden tab, because messages are not throttled like timers. A frozen or dead holder
+ * does not reply.
  */
 type Message = { readonly type: 'who' | 'me'; readonly key: string; readonly question: string };
 
 const channelName = 'quorate-holders';
 
-/** Null in browsers without it, and where site data is blocked: nobody can be asked there. */
+/** Opens the BroadcastChannel. Returns null if the browser does not support it or site data is blocked. */
 function openChannel(): BroadcastChannel | null {
   try {
     return new BroadcastChannel(channelName);
   } catch (cause) {
-    console.warn('Tabs of this browser can’t ask each other for their names:', cause);
+    console.warn('Cannot contact this browser’s other tabs to check which names are in use:', cause);
     return null;
   }
 }
 
-/** Answers for `key` from now on, until the returned function is called. */
+/** Replies to pings for `key` until the returned function is called. */
 export function answerFor(key: string): () => void {
   const channel = openChannel();
   if (channel === null) return () => undefined;
@@ -27,7 +28,9 @@ export function answerFor(key: string): () => void {
   return () => channel.close();
 }
 
-/** Calls `onHeld` as soon as a live holder of `key` answers; asks once. The returned function ends the waiting. */
+/**
+ * Sends one ping and calls `onHeld` if a live holder of `key` replies. Returns a function that stops waiting.
+ */
 export function askWhoHolds(key: string, onHeld: () => void): () => void {
   const channel = openChannel();
   if (channel === null) return () => undefined;
@@ -39,7 +42,7 @@ export function askWhoHolds(key: string, onHeld: () => void): () => void {
   return () => channel.close();
 }
 
-/** Whether a live holder of `key` answers within `timeoutMs`. */
+/** Resolves to true if a live holder of `key` replies within `timeoutMs`. */
 export function isAnswered(key: string, timeoutMs: number): Promise<boolean> {
   return new Promise((resolve) => {
     const end = (answered: boolean): void => {

@@ -2,31 +2,31 @@ import { ask, inTime } from '../../browser/index.js';
 import { answerFor, askWhoHolds } from './doorbell.js';
 import { LeaseHold, nextGeneration } from './lease.js';
 
-/** That this tab, and no other of this browser, is the node of a room and name. */
+/** An exclusive lock that makes this the only tab in the browser acting as the node for a room and name. */
 export type Hold = {
-  /** Higher than that of every earlier holder. */
+  /** A number higher than that of every earlier holder. */
   readonly generation: number;
-  /** Lets go at once; again does nothing. */
+  /** Releases the lock immediately. Further calls do nothing. */
   release(): void;
 };
 
 export type HoldOptions = {
   readonly room: string;
   readonly name: string;
-  /** The holder does not answer, and may be dead. Called about twice a second. */
+  /** Called about twice a second while waiting for a holder that does not respond and may be dead. */
   readonly onWaiting?: ((remainingMs: number) => void) | undefined;
-  /** Another tab has become the holder, since this one had slept: it must stop. */
+  /** Called if another tab took over the lock while this tab was suspended. This tab must then stop. */
   readonly onSucceeded?: (() => void) | undefined;
 };
 
 /**
- * A live holder answers at once, so this is how long one that says nothing may be dying: its lock is free within 100 ms of
- * its end, and within seconds where the machine has more to do than it can. A frozen one keeps it for longer.
+ * How long to wait for the lock of a holder that does not reply to pings. A closed tab's lock is released
+ * within 100 ms, or within seconds on an overloaded machine. A frozen tab keeps it for longer.
  */
 const lockWaitMs = 6_000;
 const tellWaitingMs = 500;
 
-/** Becomes the holder, or answers null when a live tab is. */
+/** Acquires the lock for a room and name. Resolves to null if a live tab holds it. */
 export async function takeHold(options: HoldOptions): Promise<Hold | null> {
   const { room, name } = options;
   const key = keyOf(room, name);
@@ -44,7 +44,10 @@ export async function takeHold(options: HoldOptions): Promise<Hold | null> {
 
 let tried: Promise<boolean> | undefined;
 
-/** Whether there are Web Locks: not on plain http, nor where the browser refuses them, be it one that nobody else wants. */
+/**
+ * Resolves to whether Web Locks work. They are missing over plain HTTP, and some browsers refuse even an
+ * uncontended lock.
+ */
 function hasLocks(): Promise<boolean> {
   const own = crypto.getRandomValues(new Uint32Array(4)).join();
   tried ??= inTime((async () => navigator.locks.request(`quorate/${own}`, () => true))()).catch(() => false);
@@ -55,7 +58,10 @@ function keyOf(room: string, name: string): string {
   return `quorate/${room}/${name}`;
 }
 
-/** Answers whether a live tab of this browser is the node of a room and name; where only a lease could tell, never. */
+/**
+ * Resolves to a predicate for whether a live tab of this browser holds a given room and name. Without Web
+ * Locks, the predicate always returns false.
+ */
 export async function heldNow(): Promise<(room: string, name: string) => boolean> {
   if (!(await hasLocks())) return () => false;
   const { held = [] } = await ask(() => navigator.locks.query());
@@ -63,7 +69,7 @@ export async function heldNow(): Promise<(room: string, name: string) => boolean
   return (room, name) => keys.has(keyOf(room, name));
 }
 
-/** The function that frees the lock, or null when a live tab has it. */
+/** Requests the Web Lock. Resolves to a function that releases it, or to null if a live tab holds it. */
 function lock(key: string, { onWaiting }: HoldOptions): Promise<(() => void) | null> {
   return new Promise((resolve, reject) => {
     const givenUp = new AbortController();
@@ -72,7 +78,8 @@ function lock(key: string, { onWaiting }: HoldOptions): Promise<(() => void) | n
       clearInterval(telling);
       stopAsking();
     };
-    // Not left to the request's own rejection: in Chromium, one that is aborted early may never settle.
+    // Resolve here rather than on the request's rejection: in Chromium, a request that is aborted early may
+    // never settle.
     const giveUp = (): void => {
       end();
       givenUp.abort();

@@ -5,8 +5,8 @@ import { nextName } from './names.js';
 
 const text = (words: string): Uint8Array => new TextEncoder().encode(words);
 
-describe('a node id', () => {
-  it('is base32 as in RFC 4648, in lower case and without padding', () => {
+describe('node ids', () => {
+  it('encodes base32 as in RFC 4648, in lower case and without padding', () => {
     const vectors = {
       '': '',
       f: 'my',
@@ -19,7 +19,7 @@ describe('a node id', () => {
     for (const [plain, encoded] of Object.entries(vectors)) expect(base32(text(plain))).toBe(encoded);
   });
 
-  it('has 26 characters and follows from the public key alone', async () => {
+  it('derives a 26-character id from the public key alone', async () => {
     const { publicKey } = await generateKeys();
     expect(nodeIdOf(publicKey)).toMatch(/^[a-z2-7]{26}$/);
     expect(nodeIdOf(publicKey.slice())).toBe(nodeIdOf(publicKey));
@@ -28,7 +28,7 @@ describe('a node id', () => {
 });
 
 describe('signatures', () => {
-  it('of WebCrypto and of noble are the same to both', async () => {
+  it("verifies noble's signatures with WebCrypto and vice versa", async () => {
     const seed = Uint8Array.from({ length: 32 }, (_, at) => at);
     const publicKey = ed25519.getPublicKey(seed).slice();
     const byNoble = await signWith({ publicKey, privateKey: seed }, text('vote'));
@@ -38,7 +38,7 @@ describe('signatures', () => {
     expect(ed25519.verify(byWebCrypto, text('vote'), keys.publicKey, { zip215: false })).toBe(true);
   });
 
-  it('are no proof for other bytes, of another key, or when anything about them is malformed', async () => {
+  it('rejects a signature for other bytes, from another key, or with malformed input', async () => {
     const keys = await generateKeys();
     const signature = await signWith(keys, text('vote'));
     expect(await verify(keys.publicKey, text('vote'), signature)).toBe(true);
@@ -49,14 +49,14 @@ describe('signatures', () => {
     expect(await verify(new Uint8Array(32).fill(255), text('vote'), signature)).toBe(false);
   });
 
-  it('come from a private key that nobody can read out', async () => {
+  it('generates a non-extractable private key', async () => {
     const { privateKey } = await generateKeys();
     expect(privateKey).toMatchObject({ extractable: false });
   });
 });
 
-describe('the name after a taken one', () => {
-  it('gets a number, and the next number after that', () => {
+describe('nextName', () => {
+  it('appends a number to a name or increments the existing one', () => {
     expect(nextName('tiger')).toBe('tiger 2');
     expect(nextName('tiger 2')).toBe('tiger 3');
     expect(nextName('tiger 9')).toBe('tiger 10');
@@ -65,7 +65,7 @@ describe('the name after a taken one', () => {
     expect(nextName('호랑이')).toBe('호랑이 2');
   });
 
-  it('is never longer than a name may be', () => {
+  it('never exceeds the maximum name length', () => {
     expect(nextName('🐯'.repeat(32))).toBe(`${'🐯'.repeat(30)} 2`);
     expect([...nextName(`${'a'.repeat(30)} 9`)]).toHaveLength(32);
   });

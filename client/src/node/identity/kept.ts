@@ -3,15 +3,18 @@ import type { StoredKeys } from '../keys/index.js';
 import { heldNow, takeHold } from './hold.js';
 import { identities, type KeptRecord } from './store.js';
 
-/** Someone this browser can come back as; `held`: a tab of it is this node now, as far as that can be known without asking it. */
+/**
+ * An identity that this browser can rejoin a room with. `held` is true if a tab is using it now, as far as
+ * that is known without pinging.
+ */
 export type KeptIdentity = Omit<KeptRecord, keyof StoredKeys> & { readonly held: boolean };
 
-/** A live tab is that node: it has to be closed, or to leave, first. */
+/** Thrown when a live tab is using the identity. That tab must close or leave the room first. */
 export class IdentityHeld extends Error {
   override readonly name = 'IdentityHeld';
 }
 
-/** The identities that this browser keeps, the last used first. */
+/** Returns the identities stored in this browser, most recently used first. */
 export async function keptIdentities(): Promise<readonly KeptIdentity[]> {
   const [records, isHeld] = await Promise.all([
     identities.use((database) => database.getAll('identities')),
@@ -28,13 +31,16 @@ export async function keptIdentities(): Promise<readonly KeptIdentity[]> {
     .sort((a, b) => b.lastUsedMs - a.lastUsedMs);
 }
 
-/** Removes an identity and its disk; one that isn't kept is no error. Throws `IdentityHeld`. */
+/**
+ * Deletes an identity and its disk; does nothing if it is not stored. Throws `IdentityInUseError` if a tab is
+ * using it.
+ */
 export async function forgetIdentity(room: string, name: string): Promise<void> {
   const hold = await takeHold({ room, name });
   if (hold === null) throw new IdentityHeld(`a tab of this browser is ${name} in ${room}: close it first`);
   try {
     const kept = await identities.use((database) => database.get('identities', [room, name]));
-    // A disk that can be neither read nor removed must not keep its name in use. No other node will open it.
+    // A disk that cannot be read or removed must not keep its name in use. No other node will open it.
     if (kept !== undefined)
       await removeDisk(kept.nodeId).catch((cause: unknown) =>
         console.warn('The disk was not removed:', cause),

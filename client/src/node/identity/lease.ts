@@ -3,13 +3,18 @@ import { answerFor, isAnswered } from './doorbell.js';
 import type { Hold, HoldOptions } from './hold.js';
 import { identities, type Lease } from './store.js';
 
-/** A hidden tab's timers run once a second, so a live holder always renews in time. */
+/**
+ * The lease duration. A hidden tab's timers still run once a second, so a live holder always renews in time.
+ */
 const leaseMs = 6_000;
 const renewEveryMs = 2_000;
 const answerMs = 300;
 const askAgainMs = 500;
 
-/** Writes a name's lease anew, under the generation that `next` answers from the one there is; null leaves it as it is. */
+/**
+ * Rewrites a name's lease in one transaction. `next` maps the current lease to the generation to write, or to
+ * null to leave it unchanged.
+ */
 function writeLease<Generation extends number | null>(
   room: string,
   name: string,
@@ -31,14 +36,15 @@ function writeLease<Generation extends number | null>(
 
 const after = (lease: Lease | undefined): number => (lease?.generation ?? 0) + 1;
 
-/** Takes the next generation of a name whose holder is known to be gone. */
+/** Increments and returns the generation of a name whose previous holder is known to be gone. */
 export function nextGeneration(room: string, name: string): Promise<number> {
   return writeLease(room, name, after);
 }
 
 /**
- * Holds a name where there are no Web Locks: by a lease in the database, renewed by a timer, and by answering whoever
- * asks. A lease may be taken over when nobody answers and it has run out; or at once when its holder has said goodbye.
+ * An `IdentityLock` for browsers without Web Locks. The holder renews a lease in IndexedDB on a timer and
+ * replies to pings. Another tab may take over once the lease has expired and pings go unanswered, or
+ * immediately if the holder has released it.
  */
 export class LeaseHold implements Hold {
   readonly generation: number;
@@ -68,19 +74,19 @@ export class LeaseHold implements Hold {
     for (;;) {
       const lease = await identities.use((database) => database.get('leases', [room, name]));
       if (lease !== undefined && !isNoted(key, lease.generation)) {
-        // Renewed while we waited: its holder lives, though it did not hear us.
+        // If the lease was renewed while waiting, its holder is alive even though it did not reply.
         const lives = seen?.generation === lease.generation && seen.renewedAtMs !== lease.renewedAtMs;
         if (lives || (await isAnswered(key, answerMs))) return null;
         seen = lease;
         const remainingMs = lease.renewedAtMs + leaseMs - Date.now();
-        // A clock that was set back must not lock anyone out for longer than a lease.
+        // If the clock was set back, do not wait longer than one lease.
         if (remainingMs > 0 && remainingMs <= leaseMs) {
           onWaiting?.(remainingMs);
           await new Promise((resolve) => setTimeout(resolve, Math.min(askAgainMs, remainingMs)));
           continue;
         }
       }
-      // Taken over as it was seen, or not at all.
+      // Compare and swap: take over only if the lease is unchanged since it was read.
       const generation = await writeLease(room, name, (found) =>
         found?.generation === lease?.generation && found?.renewedAtMs === lease?.renewedAtMs
           ? after(found)
@@ -106,18 +112,21 @@ export class LeaseHold implements Hold {
     document.removeEventListener('visibilitychange', this.#renew);
   }
 
-  /** In localStorage, since nothing asynchronous is sure to happen any more in a page that goes. */
+  /** Records the release in localStorage, because asynchronous work may not complete in an unloading page. */
   #sayGoodbye(): void {
     remember(noteOf(this.#key), String(this.generation));
   }
 
-  /** Chromium delivers messages to a frozen page, whose timers and workers stand still: it must not say that it lives. */
+  /**
+   * Stops replying to pings. Chromium delivers messages to a frozen page, which must not appear alive while
+   * its timers and workers are stopped.
+   */
   readonly #onFreeze = (): void => {
     clearInterval(this.#timer);
     this.#stopAnswering();
   };
 
-  /** A tab that wakes up finds out first whether it is still the holder. */
+  /** On resume, immediately checks whether this tab still holds the lease. */
   readonly #onResume = (): void => {
     this.#onFreeze();
     this.#stopAnswering = answerFor(this.#key);
@@ -132,7 +141,8 @@ export class LeaseHold implements Hold {
 
   readonly #onPageShow = (event: PageTransitionEvent): void => {
     if (!event.persisted) return;
-    // Back from the back-forward cache: the goodbye was no goodbye, unless someone has acted on it.
+    // The page has returned from the back/forward cache. Undo the release unless another tab has already
+    // taken over.
     if (isNoted(this.#key, this.generation)) remember(noteOf(this.#key), null);
     this.#onResume();
   };
@@ -144,20 +154,21 @@ export class LeaseHold implements Hold {
       this.#end();
       this.#options.onSucceeded?.();
     };
-    // Where site data was cleared nobody else has it.
+    // A missing lease means that site data was cleared, so no other tab holds it.
     const renewed = (lease: Lease | undefined) =>
       (lease?.generation ?? this.generation) === this.generation ? this.generation : null;
     writeLease(room, name, renewed, 'default').then(
       (kept) => (kept === null ? stop() : undefined),
-      // A phone that wakes up undoes what was under way. Whoever asks is still answered, and nobody else can write to this node's disk.
-      (cause: unknown) => console.warn('This tab’s name is renewed with the next try:', cause),
+      // A phone that wakes up aborts pending transactions. This is safe: pings are still answered, and no
+      // other tab can write to this node's disk.
+      (cause: unknown) => console.warn('Could not renew this tab’s name lease; retrying:', cause),
     );
   };
 }
 
 const noteOf = (key: string): string => `${key}/released`;
 
-/** Whether the holder of that generation has said goodbye. */
+/** Returns true if the holder of that generation has released its lease. */
 function isNoted(key: string, generation: number): boolean {
   return recall(noteOf(key)) === String(generation);
 }

@@ -3,21 +3,21 @@ import type { DBSchema } from 'idb';
 import { Database } from '../../browser/index.js';
 import type { StoredKeys } from '../keys/index.js';
 
-/** One identity, as this browser keeps it. */
+/** An identity as it is stored in IndexedDB. */
 export type KeptRecord = StoredKeys & {
   readonly room: string;
   readonly name: string;
   readonly nodeId: NodeId;
-  /** Ms since 1970. */
+  /** When the identity was last claimed, in ms since the Unix epoch. */
   readonly lastUsedMs: number;
 };
 
-/** The holder of a name in a room. Its generation rises with each holder and never falls. */
+/** The lease on a name in a room. Its generation increases with each new holder and never decreases. */
 export type Lease = {
   readonly room: string;
   readonly name: string;
   readonly generation: number;
-  /** Ms since 1970. */
+  /** When the lease was last renewed, in ms since the Unix epoch. */
   readonly renewedAtMs: number;
 };
 
@@ -26,13 +26,16 @@ interface Schema extends DBSchema {
   leases: { key: [string, string]; value: Lease };
 }
 
-/** The identities that this browser keeps. */
+/** The IndexedDB database that stores this browser's identities and leases. */
 export const identities = new Database<Schema>('quorate', (database) => {
   database.createObjectStore('identities', { keyPath: ['room', 'name'] });
   database.createObjectStore('leases', { keyPath: ['room', 'name'] });
 });
 
-/** Whether this browser can keep these keys: some make keys that can't be written down. Leaves nothing behind. */
+/**
+ * Tests whether this browser can store these keys; some browsers generate keys that they cannot persist. The
+ * test write is rolled back.
+ */
 export function canKeep(keys: StoredKeys): Promise<boolean> {
   return identities.use(async (database) => {
     const transaction = database.transaction('identities', 'readwrite');

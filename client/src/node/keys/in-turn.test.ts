@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { inTurn } from './in-turn.js';
 
-test('what arrives while work is piled up is heard between two pieces of it', async () => {
+test('handles an incoming message between two queued tasks', async () => {
   const order: string[] = [];
   const { port1, port2 } = new MessageChannel();
   const heard = new Promise<void>((resolve) => {
@@ -22,7 +22,7 @@ test('what arrives while work is piled up is heard between two pieces of it', as
   expect(order.indexOf('message')).toBeLessThan(order.indexOf('third'));
 });
 
-test('work that fails ends with its error, and the next goes on', async () => {
+test("rejects with a failed task's error and still runs the next task", async () => {
   const failed = inTurn(() => {
     throw new Error('no');
   });

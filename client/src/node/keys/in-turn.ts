@@ -1,8 +1,8 @@
 let last: Promise<unknown> = Promise.resolve();
 
 /**
- * Does a piece of work that keeps its thread busy for milliseconds once all earlier ones are done, and what has come meanwhile has had its turn:
- * messages and timers are not kept waiting by a pile of such work.
+ * Queues a CPU-heavy task. Tasks run one at a time and yield to the event loop in between, so a backlog does
+ * not delay messages and timers.
  */
 export function inTurn<T>(work: () => T): Promise<T> {
   const done = last.then(nextTurn).then(work);
@@ -10,7 +10,7 @@ export function inTurn<T>(work: () => T): Promise<T> {
   return done;
 }
 
-/** Timers wait for 4 ms when they follow each other; a message does not. */
+/** Yields to the event loop using a message, which avoids the 4 ms delay of nested timers. */
 function nextTurn(): Promise<void> {
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();

@@ -7,22 +7,28 @@ import { isDisputed, verifyStrictly } from './strict.js';
 
 ed25519.hashes.sha512 = sha512;
 
-/** A key pair as the browser's database keeps it: the private half as a key nobody can read out, or as its seed. */
+/**
+ * An Ed25519 key pair as stored in IndexedDB. The private key is either a non-extractable `CryptoKey` or a
+ * raw seed.
+ */
 export type StoredKeys = {
   readonly publicKey: Uint8Array<ArrayBuffer>;
   readonly privateKey: CryptoKey | Uint8Array<ArrayBuffer>;
 };
 
-/** Makes an Ed25519 key pair: by WebCrypto where it knows the curve, else by noble. */
+/** Generates an Ed25519 key pair, using WebCrypto if it supports the curve and noble otherwise. */
 export async function generateKeys(): Promise<StoredKeys> {
   if (!(await hasWebCryptoEd25519())) return generateSeed();
   const pair = await crypto.subtle.generateKey('Ed25519', false, ['sign', 'verify']);
-  if (!('privateKey' in pair)) throw new TypeError('Ed25519 keys come in pairs');
+  if (!('privateKey' in pair)) throw new TypeError('expected an Ed25519 key pair');
   const publicKey = new Uint8Array(await crypto.subtle.exportKey('raw', pair.publicKey));
   return { publicKey, privateKey: pair.privateKey };
 }
 
-/** The same by noble alone: a seed can be kept where a key can't. */
+/**
+ * Generates an Ed25519 key pair with noble. Its seed can be stored even in browsers that cannot store a
+ * `CryptoKey`.
+ */
 export function generateSeed(): StoredKeys {
   const privateKey = crypto.getRandomValues(new Uint8Array(32));
   return { privateKey, publicKey: ed25519.getPublicKey(privateKey).slice() };
@@ -34,8 +40,8 @@ export async function signWith({ privateKey }: StoredKeys, bytes: Uint8Array): P
 }
 
 /**
- * Whether `publicKey` signed these bytes: tabs with WebCrypto and without agree on every signature. Never throws: what is no key or no
- * signature is no proof.
+ * Resolves to whether `signature` is a valid signature of `bytes` under `publicKey`. The result is the same
+ * with and without WebCrypto. Never throws; a malformed key or signature gives false.
  */
 export async function verify(
   publicKey: Uint8Array,
@@ -43,14 +49,17 @@ export async function verify(
   signature: Uint8Array,
 ): Promise<boolean> {
   if (publicKey.length !== 32 || signature.length !== 64) return false;
-  // On the thread of whoever asks, which may be that of the protocol.
+  // This runs on the caller's thread, which may also be running the protocol.
   if (!(await hasWebCryptoEd25519())) return inTurn(() => verifyStrictly(publicKey, bytes, signature));
   if (isDisputed(publicKey) || isDisputed(signature)) return false;
   const key = await importedKey(publicKey);
   return key !== null && crypto.subtle.verify('Ed25519', key, signature.slice(), bytes.slice());
 }
 
-/** Keys of the last peers, since importing one costs as much as a check. Well above a room's number of tabs. */
+/**
+ * Maximum number of cached imported keys, well above the number of tabs in a room. Importing a key costs as
+ * much as verifying a signature.
+ */
 const importedMax = 256;
 const imported = new Map<string, Promise<CryptoKey | null>>();
 
@@ -67,10 +76,13 @@ function importedKey(publicKey: Uint8Array): Promise<CryptoKey | null> {
 }
 
 let tried: Promise<boolean> | undefined;
-/** A browser that takes longer for one signature is of no use for a node's. */
+/** The timeout for the WebCrypto self-test. An implementation slower than this is too slow for a node. */
 const trialMs = 3_000;
 
-/** Whether WebCrypto knows the curve, and does all that is asked of it here: plain http has none, nor have browsers of before 2025. */
+/**
+ * Resolves to whether WebCrypto supports every Ed25519 operation needed here. It does not over plain HTTP or
+ * in browsers from before 2025.
+ */
 function hasWebCryptoEd25519(): Promise<boolean> {
   tried ??= inTime(tryWebCrypto(), trialMs).catch(() => false);
   return tried;

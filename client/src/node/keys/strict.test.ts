@@ -11,10 +11,13 @@ const numberOf = (bytes: Uint8Array): bigint => BigInt(`0x${etc.bytesToHex(bytes
 const bytesOf = (value: bigint): Uint8Array =>
   etc.hexToBytes(value.toString(16).padStart(64, '0')).toReversed();
 
-/** A point of order 8: its multiples are all eight of small order. */
+/** A point of order 8. Its multiples are the eight small-order points. */
 const torsion = Point.fromHex('c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac037a');
 
-/** A signature by the secret number `a`, with `extra` added to R, and `extraKey` to the key. */
+/**
+ * Creates a signature with the secret scalar `a`, adding the point `extra` to R and `extraKey` to the public
+ * key.
+ */
 function signed(extra = Point.ZERO, extraKey = Point.ZERO, r = 12_345n, a = 6_789n) {
   const key = Point.BASE.multiply(a).add(extraKey).toBytes();
   const point = (r === 0n ? Point.ZERO : Point.BASE.multiply(r)).add(extra).toBytes();
@@ -23,7 +26,7 @@ function signed(extra = Point.ZERO, extraKey = Point.ZERO, r = 12_345n, a = 6_78
   return { key, signature: etc.concatBytes(point, bytesOf(s)), s, point };
 }
 
-test('the points of small order are eight, and no others are disputed but those encoded in another way', () => {
+test('flags the eight small-order points and non-canonical encodings as unsafe, but not other points', () => {
   const multiples = Array.from({ length: 8 }, (_, i) => torsion.multiply(BigInt(i + 1), false));
   expect(new Set(multiples.map((point) => point.toHex())).size).toBe(8);
   expect(multiples.every((point) => point.isSmallOrder() && isDisputed(point.toBytes()))).toBe(true);
@@ -32,7 +35,7 @@ test('the points of small order are eight, and no others are disputed but those 
   expect(isDisputed(bytesOf(2n ** 255n - 19n - 2n))).toBe(false);
 });
 
-test('noble and WebCrypto agree on signatures that are made to divide them', async () => {
+test('gives the same result with noble and WebCrypto for signatures crafted to make them disagree', async () => {
   const honest = signed();
   const offByTorsion = signed(torsion);
   const cases = {
@@ -41,7 +44,7 @@ test('noble and WebCrypto agree on signatures that are made to divide them', asy
     withNoR: signed(Point.ZERO, Point.ZERO, 0n),
     withALargerS: { key: honest.key, signature: etc.concatBytes(honest.point, bytesOf(honest.s + order)) },
   };
-  // noble's own check takes it: that is the trap.
+  // noble's own verification accepts this signature, which is why verifyStrictly exists.
   expect(ed25519.verify(offByTorsion.signature, message, offByTorsion.key, { zip215: false })).toBe(true);
   const verdicts: { [name: string]: readonly boolean[] } = {};
   for (const [name, { key, signature }] of Object.entries(cases))
@@ -54,7 +57,7 @@ test('noble and WebCrypto agree on signatures that are made to divide them', asy
   });
 });
 
-test('noble and WebCrypto agree on a key that is no multiple of the base point, whose signatures hold now and then', async () => {
+test('gives the same result with noble and WebCrypto for a mixed-order key whose signatures are only sometimes valid', async () => {
   const verdicts: boolean[] = [];
   for (let r = 1n; r <= 32n; r += 1n) {
     const { key, signature } = signed(Point.ZERO, torsion, r);
@@ -65,7 +68,7 @@ test('noble and WebCrypto agree on a key that is no multiple of the base point, 
   expect(new Set(verdicts)).toEqual(new Set([true, false]));
 });
 
-test('whatever is signed in the usual way holds for both', async () => {
+test('accepts ordinary signatures and rejects corrupted ones with both implementations', async () => {
   for (let i = 0; i < 20; i += 1) {
     const seed = crypto.getRandomValues(new Uint8Array(32));
     const key = ed25519.getPublicKey(seed);

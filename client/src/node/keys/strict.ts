@@ -6,7 +6,7 @@ const { Point, etc } = ed25519;
 /** The order of the base point. */
 const order = Point.CURVE().n;
 
-/** The y coordinates of the eight points whose order divides the cofactor (RFC 8032 calls them small). */
+/** The y coordinates of the eight small-order points, whose order divides the cofactor (RFC 8032). */
 const smallOrder = [
   '0000000000000000000000000000000000000000000000000000000000000000',
   '0100000000000000000000000000000000000000000000000000000000000000',
@@ -16,8 +16,8 @@ const smallOrder = [
 ].map((hex) => etc.hexToBytes(hex));
 
 /**
- * Whether 32 bytes are a point that browsers may judge differently, so that nobody may sign with it: one of small order, or one that is not
- * encoded as RFC 8032 does it (y below 2^255 - 19).
+ * Returns true if 32 bytes encode a point that browsers may treat differently, and that must therefore be
+ * rejected. Such a point has small order or a non-canonical encoding (RFC 8032 requires y < 2^255 - 19).
  */
 export function isDisputed(point: Uint8Array): boolean {
   const y = point.slice(0, 32);
@@ -28,8 +28,9 @@ export function isDisputed(point: Uint8Array): boolean {
 }
 
 /**
- * Whether a signature holds as WebCrypto reads RFC 8032: R must be [S]B - [k]A itself. noble's own `verify` takes what differs from it by a
- * point of small order, too; where tabs of both kinds meet, a liar could sign what holds at some alone, and stop them all.
+ * Verifies a signature with the cofactorless equation of RFC 8032, as WebCrypto does: R must equal [S]B -
+ * [k]A exactly. noble's own `verify` also accepts an R that differs by a small-order point. A Byzantine node
+ * could exploit that to make a signature that only some tabs accept, which would stall the cluster.
  */
 export function verifyStrictly(publicKey: Uint8Array, bytes: Uint8Array, signature: Uint8Array): boolean {
   const r = signature.subarray(0, 32);
@@ -42,7 +43,7 @@ export function verifyStrictly(publicKey: Uint8Array, bytes: Uint8Array, signatu
   return equalBytes(made.toBytes(), r);
 }
 
-/** Null where the bytes are no point of the curve. */
+/** Decodes a curve point. Returns null if the bytes are not a valid point. */
 function pointOf(bytes: Uint8Array): InstanceType<typeof Point> | null {
   try {
     return Point.fromBytes(bytes);
@@ -52,7 +53,7 @@ function pointOf(bytes: Uint8Array): InstanceType<typeof Point> | null {
   }
 }
 
-/** Little-endian, as in RFC 8032. */
+/** Decodes a little-endian integer, as in RFC 8032. */
 function numberOf(bytes: Uint8Array): bigint {
   return BigInt(`0x${etc.bytesToHex(bytes.slice().reverse())}`);
 }

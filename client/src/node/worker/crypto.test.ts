@@ -4,7 +4,7 @@ import { VirtualClock } from '../../mesh/virtual-network.js';
 import { virtualKeys, virtualSignatures, virtualWorkerClock } from '../virtual-ports.js';
 import { KeyCrypto } from './crypto.js';
 
-test('a signature holds as long as its signer’s key is known, and keys are taken under no other name', () => {
+test("verifies a signature only while the signer's key is known and ignores a key that does not match the id", () => {
   const time = new VirtualClock();
   const ports = { clock: virtualWorkerClock(time), signatures: virtualSignatures(time) };
   const [theirs, ours] = [virtualKeys('theirs'), virtualKeys('ours')];

@@ -4,7 +4,10 @@ import { nodeIdOf } from '@quorate/shared/wire';
 import type { StoredKeys } from '../keys/index.js';
 import type { LabWorkerPorts } from './ports.js';
 
-/** Signs with this node's own key, and checks others' by the keys that their node ids are derived from. */
+/**
+ * Signs with this node's key, and verifies other nodes' signatures with the public keys that their ids are
+ * derived from.
+ */
 export class KeyCrypto implements Crypto {
   readonly #keys: StoredKeys;
   readonly #ports: Pick<LabWorkerPorts, 'clock' | 'signatures'>;
@@ -13,13 +16,13 @@ export class KeyCrypto implements Crypto {
   constructor(keys: StoredKeys, ports: Pick<LabWorkerPorts, 'clock' | 'signatures'>) {
     this.#keys = keys;
     this.#ports = ports;
-    // Others pass on what this node has signed.
+    // Other nodes forward statements that this node has signed, so it must be able to verify its own.
     this.learn(nodeIdOf(keys.publicKey), keys.publicKey);
   }
 
   /**
-   * Remembers a node's public key, wherever it was heard: only the one that its id is derived from is taken. How many there may be is the
-   * page's to say, which knows whose are needed.
+   * Stores a node's public key. The source need not be trusted, because the key is ignored unless the node's
+   * id is derived from it. The page limits the number of keys, since it knows which are needed.
    */
   learn(node: NodeId, publicKey: Uint8Array): void {
     if (nodeIdOf(publicKey) === node) this.#publicKeys.set(node, publicKey);
@@ -35,7 +38,7 @@ export class KeyCrypto implements Crypto {
 
   verify(signer: NodeId, bytes: Uint8Array, signature: Uint8Array, done: (valid: boolean) => void): void {
     const publicKey = this.#publicKeys.get(signer);
-    // Without the node's key nothing can be checked. The answer still comes later, as the port promises.
+    // Without the key the signature cannot be verified. Still reply asynchronously, as the port requires.
     if (publicKey === undefined) this.#ports.clock.soon(() => done(false));
     else this.#ports.signatures.verify(publicKey, bytes, signature, done);
   }

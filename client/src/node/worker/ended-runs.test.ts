@@ -2,7 +2,7 @@ import { createMemoryDisk, Scheduler } from '@quorate/shared/sim';
 import { expect, test } from 'vitest';
 import { EndedRuns } from './ended-runs.js';
 
-test('runs that are over are known after a restart, the newest thousand', () => {
+test('remembers the newest 1,024 ended runs across a restart', () => {
   const time = new Scheduler();
   const disk = createMemoryDisk({ schedule: (afterMs, callback) => time.schedule(afterMs, callback) });
   const fail = (error: Error) => expect.fail(error.message);

@@ -1,15 +1,16 @@
 import { forgetOldest, type RunId } from '@quorate/shared/core';
 import type { Disk } from '@quorate/shared/host';
 
-/** No run's: those have a slash. */
+/** The disk area for this list. It cannot collide with a run's areas, whose names contain a slash. */
 const area = 'ended';
 const key = 'runs';
-/** The newest ones; a room has had as many in a day at most. */
+/** Maximum number of ended runs to remember. A room does not have more than this in a day. */
 const runsMax = 1_024;
 
 /**
- * Runs that are over for this node, and whose disk it has freed. It never takes part in one again, whatever the room says: it would sign anew what
- * it has signed before, and the two together would prove to everybody that it lies.
+ * The persistent set of runs that have ended and whose data this node has deleted. The node never rejoins
+ * one, whatever the room document says. It could otherwise sign statements that conflict with its earlier
+ * ones, which would be evidence of equivocation.
  */
 export class EndedRuns {
   readonly #disk: Disk;
@@ -22,7 +23,7 @@ export class EndedRuns {
     this.#onFailure = onFailure;
   }
 
-  /** Reads what the disk holds of them. */
+  /** Loads the set from disk. */
   static load(disk: Disk, onFailure: (error: Error) => void, done: (ended: EndedRuns) => void): void {
     disk.open(area, (error, { values }) => {
       if (error !== null) return onFailure(error);
@@ -36,7 +37,10 @@ export class EndedRuns {
     return this.#runs.has(run);
   }
 
-  /** A run's end is durable before what the disk holds of it is freed: writes complete in their order. */
+  /**
+   * Records that a run has ended. Disk writes complete in order, so the record is durable before the run's
+   * data is deleted.
+   */
   add(run: RunId): void {
     if (this.#runs.has(run)) return;
     this.#runs.add(run);

@@ -3,7 +3,10 @@ import { VirtualClock } from '../../mesh/virtual-network.js';
 import { createChannel } from '../testing/virtual-channel.js';
 import { LabChannels } from './lab-channels.js';
 
-/** The workers of two tabs, a channel between them that nobody has opened, and what each was told. */
+/**
+ * Creates two tabs' worker channels, a factory for unopened data channels, and a log of what each side
+ * receives.
+ */
 function pair() {
   const clock = new VirtualClock();
   const heard: string[] = [];
@@ -15,15 +18,15 @@ function pair() {
       sendByPage: (to, frame) => {
         if (!pages.isFull) clock.after(pages.delayMs, () => (to === 'a' ? a : b).receiveByPage(name, frame));
       },
-      onFrame: (from, frame) => heard.push(`${name} heard ${frame.length} of ${from}`),
-      onViolation: (from, { code }) => heard.push(`${name} was told ${code} by ${from}`),
+      onFrame: (from, frame) => heard.push(`${name} received ${frame.length} from ${from}`),
+      onViolation: (from, { code }) => heard.push(`${name} reported ${code} by ${from}`),
     });
   const [a, b] = [worker('a'), worker('b')];
   const connect = () => createChannel(clock);
   return { clock, heard, pages, a, b, connect };
 }
 
-test('frames go over a channel once both sides have their end, whichever was first', () => {
+test('uses a channel once both sides have their end, in either order', () => {
   for (const isFirst of [true, false]) {
     const { clock, heard, a, b, connect } = pair();
     const [atA, atB] = connect();
@@ -31,7 +34,7 @@ test('frames go over a channel once both sides have their end, whichever was fir
     a.takeChannel('b', atA);
     atA.open();
     clock.advance(10);
-    // Whoever sent now would send to nobody.
+    // A frame sent now would be lost, because the peer does not have its end yet.
     expect(a.send('b', new Uint8Array(3))).toBeNull();
     if (isFirst) atB.open();
     b.takeChannel('a', atB);
@@ -39,7 +42,7 @@ test('frames go over a channel once both sides have their end, whichever was fir
     clock.advance(10);
     expect([a.send('b', new Uint8Array(3)), b.send('a', new Uint8Array(70_000))]).toEqual([true, true]);
     clock.advance(10);
-    expect(heard).toEqual(['b heard 3 of a', 'a heard 70000 of b']);
+    expect(heard).toEqual(['b received 3 from a', 'a received 70000 from b']);
   }
 });
 
@@ -54,7 +57,7 @@ function linked() {
   return { ...made, atA, atB };
 }
 
-test('frames of one turn travel together, and wait where the channel holds much', () => {
+test("batches frames from one turn and holds them while the channel's buffer is full", () => {
   const { clock, heard, a, atA } = linked();
   const before = atA.sent;
   for (let i = 0; i < 5; i += 1) a.send('b', new Uint8Array(100));
@@ -70,7 +73,7 @@ test('frames of one turn travel together, and wait where the channel holds much'
   expect(heard).toHaveLength(6);
 });
 
-test('without a channel the page has to send: when it has ended, was dropped, or has carried garbage', () => {
+test('falls back to the page when the channel closes, is dropped or carries garbage', () => {
   for (const end of [
     ({ atB }: ReturnType<typeof linked>) => atB.close(),
     ({ a }: ReturnType<typeof linked>) => a.drop('b'),
@@ -84,7 +87,7 @@ test('without a channel the page has to send: when it has ended, was dropped, or
   }
 });
 
-test('a channel takes the place of the one before it', () => {
+test('replaces the previous channel with a new one', () => {
   const { clock, heard, a, b, connect, atA } = linked();
   const [nextA, nextB] = connect();
   a.takeChannel('b', nextA);
@@ -95,10 +98,10 @@ test('a channel takes the place of the one before it', () => {
   clock.advance(10);
   a.send('b', new Uint8Array(3));
   clock.advance(10);
-  expect(heard).toEqual(['b heard 3 of a']);
+  expect(heard).toEqual(['b received 3 from a']);
 });
 
-test('a frame over a new channel does not overtake those that are still on their way by the pages', () => {
+test('does not let a frame on a new channel overtake frames still in flight through the pages', () => {
   const { clock, heard, pages, a, b, connect } = pair();
   pages.delayMs = 100;
   clock.after(pages.delayMs, () => b.receiveByPage('a', new Uint8Array(10)));
@@ -110,18 +113,18 @@ test('a frame over a new channel does not overtake those that are still on their
   clock.advance(10);
   expect(a.send('b', new Uint8Array(20))).toBe(true);
   clock.advance(200);
-  expect(heard).toEqual(['b heard 10 of a', 'b heard 20 of a']);
+  expect(heard).toEqual(['b received 10 from a', 'b received 20 from a']);
 });
 
-test('what comes late over a channel that the other side has left for the pages is dropped', () => {
+test('drops late frames from a channel after the peer has switched back to the page', () => {
   const { clock, heard, a, b } = linked();
   a.send('b', new Uint8Array(10));
   b.receiveByPage('a', new Uint8Array(20));
   clock.advance(10);
-  expect(heard).toEqual(['b heard 20 of a']);
+  expect(heard).toEqual(['b received 20 from a']);
 });
 
-test('the handover completes when a full link loses its marker, however often', () => {
+test('completes the handover even if a full link repeatedly loses the marker', () => {
   const { clock, heard, pages, a, b, connect } = pair();
   pages.isFull = true;
   const [atA, atB] = connect();
@@ -135,7 +138,7 @@ test('the handover completes when a full link loses its marker, however often', 
   expect(heard).toEqual([]);
   pages.isFull = false;
   clock.advance(1_000);
-  expect(heard).toEqual(['b heard 20 of a']);
+  expect(heard).toEqual(['b received 20 from a']);
   const sent = atB.sent;
   clock.advance(60_000);
   expect(atB.sent).toBe(sent);

@@ -1,19 +1,28 @@
 import type { NodeId } from '@quorate/shared/core';
 import { FrameReader, type MeshViolation, MessageWriter, SendQueue } from '../../framing/index.js';
 
-/** A channel is given no more while it holds this much: what is urgent must not queue behind it. */
+/**
+ * No more messages are passed to a channel while it has this many bytes buffered, so that urgent frames do
+ * not queue behind them.
+ */
 const highWaterBytes = 256 * 1024;
 const lowWaterBytes = 128 * 1024;
-/** The first message of each side, and the only one of this length. */
+/** The first message that each side sends on a channel. No other message has this length. */
 const hello = Uint8Array.of(0);
-/** The last frame that a side sends by the pages before it takes the channel. No frame of a lab is so short. */
+/**
+ * The last frame that a worker sends through its page before switching to the channel. No protocol frame is
+ * this short.
+ */
 const lastByPage = Uint8Array.of(0);
-/** Maximum number of messages held for that marker. At this limit they are delivered without it. */
+/**
+ * Maximum number of messages held while waiting for the handover marker. At this limit they are delivered
+ * without it.
+ */
 const heldMessagesMax = 64;
 /** A full link can lose the marker, so a side that holds messages requests it again at this interval, by repeating its hello. */
 const markerRetryMs = 500;
 
-/** A data channel, as browsers have it. */
+/** The part of `RTCDataChannel` that the worker uses. */
 export type ChannelPort = Pick<EventTarget, 'addEventListener'> & {
   binaryType: string;
   bufferedAmountLowThreshold: number;
@@ -24,7 +33,7 @@ export type ChannelPort = Pick<EventTarget, 'addEventListener'> & {
 };
 
 export type LabChannelsContext = {
-  /** Runs at the end of the current turn. */
+  /** Runs a callback at the end of the current event loop turn. */
   readonly soon: (run: () => void) => void;
   readonly schedule: (afterMs: number, run: () => void) => void;
   readonly sendByPage: (to: NodeId, frame: Uint8Array) => void;
@@ -32,16 +41,19 @@ export type LabChannelsContext = {
   readonly onViolation: (from: NodeId, violation: MeshViolation) => void;
 };
 
-/** One other lab, and the frames that wait for it. */
+/** A data channel to another node's worker, with its queue of outgoing frames. */
 class LabChannel {
   readonly port: ChannelPort;
   readonly #queue: SendQueue;
   readonly #soon: LabChannelsContext['soon'];
   #isDue = false;
-  /** The other side has its end, too: what is sent before is lost. */
+  /** True once the peer's hello has arrived. Anything sent before the peer has its end would be lost. */
   isHeard = false;
   readonly reader = new FrameReader('main');
-  /** Messages wait here for the frames that the other side has sent before them by the pages; null once those have come. */
+  /**
+   * Messages held back until the frames that the peer sent earlier through its page have arrived. Null after
+   * that.
+   */
   held: unknown[] | null = [];
 
   constructor(port: ChannelPort, writer: MessageWriter, soon: LabChannelsContext['soon']) {
@@ -58,7 +70,7 @@ class LabChannel {
     if (this.isOpen) this.port.send(hello);
   }
 
-  /** Frames of one turn travel together. Answers false where there is no room. */
+  /** Queues a frame; frames from one event loop turn are batched. Returns false if the queue is full. */
   send(frame: Uint8Array): boolean {
     if (!this.#queue.push('protocol', frame)) return false;
     if (this.#isDue) return true;
@@ -79,7 +91,10 @@ class LabChannel {
   }
 }
 
-/** Data channels to other labs that this worker holds by itself: what goes over them waits for no page, however busy it is with drawing. */
+/**
+ * Manages the data channels that this worker holds directly to other nodes' workers. Traffic on them bypasses
+ * the pages, so rendering cannot delay it.
+ */
 export class LabChannels {
   readonly #context: LabChannelsContext;
   readonly #channels = new Map<NodeId, LabChannel>();
@@ -89,7 +104,7 @@ export class LabChannels {
     this.#context = context;
   }
 
-  /** Takes a channel to this peer over, in place of the one before. */
+  /** Starts using a channel to this peer, replacing any previous one. */
   takeChannel(peer: NodeId, port: ChannelPort): void {
     this.drop(peer);
     const channel = new LabChannel(port, this.#writer, this.#context.soon);
@@ -104,7 +119,7 @@ export class LabChannels {
     port.addEventListener('message', (event) => {
       if (this.#channels.get(peer) === channel) this.#receive(peer, channel, event);
     });
-    // It may have opened on its way here.
+    // The channel may have opened while it was being transferred to the worker.
     channel.greet();
   }
 
@@ -113,17 +128,23 @@ export class LabChannels {
     this.#channels.delete(peer);
   }
 
-  /** Sends a frame to this peer. Null where there is no channel: then the page has to. False where it is full. */
+  /**
+   * Sends a frame to a peer. Returns null if there is no channel, in which case the page must send it, and
+   * false if the queue is full.
+   */
   send(to: NodeId, frame: Uint8Array): boolean | null {
     const channel = this.#channels.get(to);
     return channel?.isHeard === true && channel.isOpen ? channel.send(frame) : null;
   }
 
-  /** Takes a frame that has come by the pages. Hosts get each peer's frames in order, whichever way was faster. */
+  /**
+   * Handles a frame that arrived through the page. The runtime receives each peer's frames in order,
+   * whichever route was faster.
+   */
   receiveByPage(from: NodeId, frame: Uint8Array): void {
     const channel = this.#channels.get(from);
     if (frame.length === lastByPage.length) return channel && this.#release(from, channel);
-    // The other side has left the channel: what still comes over it is late.
+    // The peer has switched back to the page, so anything that still arrives on the channel is out of order.
     if (channel?.held === null) this.drop(from);
     this.#context.onFrame(from, frame);
   }
@@ -132,7 +153,7 @@ export class LabChannels {
     const data: unknown = 'data' in event ? event.data : null;
     const message = data instanceof ArrayBuffer ? new Uint8Array(data) : data;
     if (message instanceof Uint8Array && message.length === hello.length) {
-      // The first greeting of this side may have come before the other had its end.
+      // This side's first hello may have arrived before the peer had its end, so send it again.
       if (!channel.isHeard) channel.greet();
       channel.isHeard = true;
       return this.#context.sendByPage(peer, lastByPage);
@@ -161,7 +182,7 @@ export class LabChannels {
     const violation = channel.reader.read(message, (_, frame) => this.#context.onFrame(peer, frame));
     if (violation === null) return;
     this.#context.onViolation(peer, violation);
-    // Over the page's link, which bounds what such a peer may do.
+    // Fall back to the page's link, which limits what a misbehaving peer can do.
     this.drop(peer);
   }
 }

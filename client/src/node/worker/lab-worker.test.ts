@@ -11,7 +11,7 @@ import * as registry from './registry.js';
 
 const protocol = registry.findProtocol('best-effort') ?? expect.fail('best-effort is not registered');
 
-/** Two workers in a best-effort broadcast. The protocols take 3 s to load at `slow`. */
+/** Starts two workers that run best-effort broadcast. The `slow` worker takes 3 s to load the protocols. */
 function startPair({ hasChannel }: { readonly hasChannel: boolean }) {
   const clock = new VirtualClock();
   const disks = new VirtualDisks();

@@ -19,9 +19,12 @@ import { PageNetwork } from './page-network.js';
 import type { LabWorkerPorts } from './ports.js';
 import { TraceTeller } from './trace-teller.js';
 
-/** In slow motion a batch of trace about each frame of a 30 Hz screen: frequent enough to look smooth. */
+/** The trace flush interval in slow motion: about one batch per frame at 30 Hz, which looks smooth. */
 const slowTraceEveryMs = 33;
-/** In slow motion every message is to be seen; an hour of it costs less than a minute at real time. */
+/**
+ * Trace limits in slow motion, where every message should be visible. An hour of it costs less than a minute
+ * at full speed.
+ */
 const slowTraceLimits = {
   eventsPerSecond: 1_000,
   eventsBurst: 1_000,
@@ -30,7 +33,10 @@ const slowTraceLimits = {
   piecesMax: 1,
 };
 
-/** The room for each instance's inputs: at real time the newest seconds of a busy cluster, some minutes of a quiet one. */
+/**
+ * Limits on each instance's recorded inputs. At full speed they cover the last few seconds of a busy cluster,
+ * or a few minutes of a quiet one.
+ */
 const recordInputs = { eventsMax: 8_192, bytesMax: 8 * 1024 * 1024 } as const;
 
 type Open = Extract<ToLab, { type: 'open' }>;
@@ -38,7 +44,7 @@ type Frame = Extract<ToLab, { type: 'frame' }>;
 /** Commands from the page, which are processed in order once the disk is open. */
 type LabOrder = Exclude<ToLab, Open | Frame>;
 
-/** Everything that exists once the disk is open. */
+/** The worker's state, which exists once the disk is open. */
 type Node = {
   readonly host: Host;
   readonly disk: Disk;
@@ -47,17 +53,20 @@ type Node = {
   readonly trace: TraceTeller;
 };
 
-/** The lab plane's worker: one host, told what to do by its page. */
+/** Runs one node's runtime inside a Web Worker and executes the commands that its page sends. */
 export class LabWorker {
   readonly #ports: LabWorkerPorts;
   readonly #channels: LabChannels;
   readonly #network: PageNetwork;
-  /** Orders that came before the disk is open, or while a run is being prepared; null: none has to wait. */
+  /**
+   * Commands queued until the disk is open or a run has been prepared. Null when commands can run
+   * immediately.
+   */
   #waiting: LabOrder[] | null = [];
   #node: Node | null = null;
   #newestRun: string | null = null;
   #createRun: CreateRun | null = null;
-  /** How this node lies, by run: the page tells it before the run begins. */
+  /** This node's Byzantine behaviour in each run. The page sends it before the run starts. */
   readonly #lies = new Map<string, LiarSpec>();
   #administrators: readonly NodeId[] | null = [];
   #membership: Extract<ToLab, { type: 'membership' }> | null = null;
@@ -69,7 +78,7 @@ export class LabWorker {
       soon: (run) => ports.clock.soon(run),
       schedule: (afterMs, run) => ports.clock.schedule(afterMs, run),
       sendByPage: (to, frame) => this.#network.sendByPage(to, frame, 'protocol'),
-      // Before the disk is open nobody can have been heard.
+      // No frame can arrive on a channel before the disk is open.
       onFrame: (from, frame) => this.#node?.host.receive(from, frame),
       onViolation: (from, { message }) =>
         ports.post({ type: 'violation', from, code: 'malformed', why: message }),
@@ -77,14 +86,14 @@ export class LabWorker {
     this.#network = new PageNetwork(ports, this.#channels);
   }
 
-  /** Takes what the page tells. */
+  /** Handles a message from the page. */
   receive(message: ToLab): void {
     if (message.type === 'open') this.#open(message);
     else if (message.type === 'frame') this.#receiveFrame(message);
     else this.#handle(message);
   }
 
-  /** Tells the page that this worker can't go on; the page ends it. */
+  /** Reports a fatal error to the page, which then terminates the worker. */
   fail(cause: unknown): void {
     this.#node?.trace.flush();
     const isDiskUnreadable =
@@ -109,7 +118,7 @@ export class LabWorker {
     else this.#waiting.push(order);
   }
 
-  /** Takes what was held back, until one of these orders makes the others wait again. */
+  /** Runs the queued commands, until one of them makes the rest wait again. */
   #goOn(): void {
     const waiting = this.#waiting ?? [];
     this.#waiting = null;
@@ -151,7 +160,7 @@ export class LabWorker {
     const { post, clock, wallMs } = this.#ports;
     return {
       createRun: (spec, context) => {
-        assert(this.#createRun !== null, 'a run begins once its protocol has been found');
+        assert(this.#createRun !== null, 'a run must not start before its protocol is loaded');
         return this.#createRun(spec, context);
       },
       self,
@@ -164,7 +173,7 @@ export class LabWorker {
       ...traceAtRealTime,
       recordInputs,
       onNotify: (run, notice) => {
-        // What was answered before it must not come after it.
+        // Send earlier replies first, so that the notice does not overtake them.
         this.#postAnswers();
         post({ type: 'notice', run, notice });
       },
@@ -181,14 +190,14 @@ export class LabWorker {
     };
   }
 
-  /** The newest run's counts: an older one's faults ended with it. */
+  /** Returns the newest run's fault counts. The faults of older runs ended with those runs. */
   #touched(): { readonly [fault: string]: number } {
     return (
       (this.#newestRun === null ? undefined : this.#node?.host.run(this.#newestRun)?.faultCounts()) ?? {}
     );
   }
 
-  /** All other orders wait until the run has begun. */
+  /** Starts a run. Other commands are queued until it has started. */
   #start({ run, protocol, voters, options, instances, salvage, faults }: LabRun, node: Node): void {
     const { host, disk, ended } = node;
     if (ended.has(run)) return;
@@ -199,7 +208,7 @@ export class LabWorker {
       this.#createRun = createRun;
       if (found === null)
         return this.fail(
-          new Error(`unknown protocol ${protocol}: reload this tab, it is older than the host's`),
+          new Error(`unknown protocol ${protocol}: this tab is older than the host's, so reload it`),
         );
       const spec: RunSpec = { run, protocol: found, voters, options: found.parseOptions(options), instances };
       const begin = (): void => {
@@ -288,7 +297,7 @@ export class LabWorker {
     }
   }
 
-  /** Frees what the disk holds of a run that is over: else each would be read again at every start. */
+  /** Deletes an ended run's data from disk. Otherwise it would be read again on every start. */
   #forget(run: string, { disk }: Node): void {
     const failed = (error: Error | null): void => {
       if (error !== null) this.fail(error);
@@ -303,7 +312,7 @@ export class LabWorker {
     host.request(run, kind, operation, (answer) => this.#answerLater(id, answer));
   }
 
-  /** The answers of one turn go to the page together. */
+  /** Queues a reply. Replies from one event loop turn are posted to the page together. */
   #answerLater(id: number, answer: LabAnswer['answer']): void {
     if (this.#answers.length === 0) this.#ports.clock.soon(() => this.#postAnswers());
     this.#answers.push({ id, answer });

@@ -4,10 +4,10 @@ import { signWith, verify } from '../keys/index.js';
 import { LabWorker } from './lab-worker.js';
 import type { ToLab } from './messages.js';
 
-/** The lab's worker on a thread of its own: what the browser starts. */
+/** The entry point of the node worker, which the browser runs on its own thread. */
 
 const scope = globalThis as unknown as DedicatedWorkerGlobalScope;
-// Where a part can't be loaded, Vite says so to a window before it throws the reason.
+// When a chunk fails to load, Vite dispatches an event on `window` before it throws the error.
 Object.assign(scope, { window: scope });
 
 /** The page holds the node's identity, so any worker that still has the files is exiting. That can take long on a busy device. */
@@ -20,7 +20,7 @@ const worker = new LabWorker({
   openDisk: (node, options, done) =>
     answer(openDisk(node, { ...options, heldTimeoutMs }), (opened) => {
       done(opened);
-      // A run may begin when the server has gone.
+      // Preload the protocols, because a run may start after the server has become unreachable.
       registry().catch((cause: unknown) => console.warn('The protocols are not loaded yet:', cause));
     }),
   findRegistry: (done) => answer(registry(), done),
@@ -43,7 +43,10 @@ const worker = new LabWorker({
 
 scope.onmessage = (event: MessageEvent<ToLab>) => worker.receive(event.data);
 
-/** An error in `done` would be lost in the promise as well. */
+/**
+ * Passes a promise's result to `done`. A rejection, or an error thrown by `done`, fails the worker instead of
+ * being lost.
+ */
 function answer<T>(promise: Promise<T>, done: (answer: T) => void): void {
   promise.then(done).catch((cause: unknown) => worker.fail(cause));
 }

@@ -16,7 +16,10 @@ import type { StoredKeys } from '../keys/index.js';
 import type { ChannelPort } from './lab-channels.js';
 import type { TraceChunk } from './trace-writer.js';
 
-/** A run as the lab's worker is told of it: the protocol by name, since functions can't cross. */
+/**
+ * The configuration of a run as sent to the node worker. The protocol is given by name, because functions
+ * cannot be posted to a worker.
+ */
 export type LabRun = {
   readonly run: RunId;
   readonly protocol: string;
@@ -24,51 +27,66 @@ export type LabRun = {
   readonly options: unknown;
   readonly instances: readonly InstanceName[];
   readonly faults: readonly FaultEntry[];
-  /** UNSAFE: the run to begin with what this node kept of; null for one that begins with nothing. */
+  /**
+   * For an unsafe recovery, the earlier run whose data on this node seeds the new run. Null for a run that
+   * starts empty.
+   */
   readonly salvage: RunId | null;
 };
 
-/** Messages of the page to the lab's worker. The first one is `open`. */
+/** The messages that a page sends to its node worker. The first must be `open`. */
 export type ToLab =
   | {
       readonly type: 'open';
       readonly self: NodeId;
-      /** Signatures cover it. */
+      /** The room's code, which is included in everything that the node signs. */
       readonly room: string;
       readonly life: number;
       readonly seed: number;
       readonly keys: StoredKeys;
       readonly fence: DiskFence;
-      /** This node was here before: without its disk it must not go on as if it were new. */
+      /**
+       * True if this node has run before. It must then fail if its disk is missing, rather than start as a
+       * new node.
+       */
       readonly mustExist: boolean;
     }
   | { readonly type: 'run'; readonly run: LabRun }
   | { readonly type: 'stop' | 'end'; readonly run: RunId }
-  /** Instances that this node is to have as well from now on. */
+  /** Adds protocol instances to this node's part in a run. */
   | { readonly type: 'extend'; readonly run: RunId; readonly instances: readonly InstanceName[] }
   | { readonly type: 'faults'; readonly run: RunId; readonly faults: readonly FaultEntry[] }
-  /** How this node lies in a run, which may not have begun yet; null: it tells the truth. */
+  /**
+   * Sets this node's Byzantine behaviour in a run, which may not have started yet. Null makes the node
+   * correct.
+   */
   | { readonly type: 'lie'; readonly run: RunId; readonly spec: LiarSpec | null }
   | { readonly type: 'pace'; readonly pace: number; readonly paused: boolean }
-  /** These nodes may ask for other voters or another leader; null: all may. Nobody may before this has come. */
+  /**
+   * Sets the nodes that may request a membership change or leadership transfer; null allows all. Until this
+   * arrives, none may.
+   */
   | { readonly type: 'administrators'; readonly nodes: readonly NodeId[] | null }
   /** Who takes part in a run, which may not have started yet. Replaces the membership of any earlier run. */
   | { readonly type: 'membership'; readonly run: RunId; readonly membership: Membership }
-  /** Pause by yourself at this milestone; null calls it off. */
+  /** Makes the node pause itself at this milestone. Null cancels that. */
   | { readonly type: 'pauseAt'; readonly run: RunId; readonly until: Until | null }
   | { readonly type: 'step'; readonly id: number; readonly run: RunId; readonly step: LabStep }
   | { readonly type: 'peer'; readonly peer: NodeId; readonly up: boolean }
-  /** A link that was asked for could not be had; it is tried again. */
+  /** Reports that an attempt to establish a requested link failed. The page keeps retrying. */
   | { readonly type: 'linkFailed'; readonly peer: NodeId }
   | { readonly type: 'publicKey'; readonly node: NodeId; readonly publicKey: Uint8Array }
   | { readonly type: 'forgetKey'; readonly node: NodeId }
-  /** A data channel to that peer's lab: from now on frames go over it. Null: by the page again. */
+  /**
+   * Hands over a data channel for frames to that peer's worker. Null switches back to sending through the
+   * page.
+   */
   | { readonly type: 'channel'; readonly peer: NodeId; readonly channel: ChannelPort | null }
   | { readonly type: 'frame'; readonly from: NodeId; readonly frame: Uint8Array; readonly isBulk: boolean }
   | { readonly type: 'requests'; readonly requests: readonly LabRequest[] }
   | { readonly type: 'control'; readonly id: number; readonly run: RunId; readonly action: ControlAction }
   | { readonly type: 'keyframe' }
-  /** Whether somebody reads the trace as it comes. */
+  /** Sets whether the trace has a live reader. */
   | { readonly type: 'read'; readonly isRead: boolean }
   | {
       readonly type: 'inputs';
@@ -77,7 +95,10 @@ export type ToLab =
       readonly instance: InstanceName;
     };
 
-/** Requests of this tab's user to the cluster; those of one turn go to the worker together. */
+/**
+ * A request from this tab's user to the cluster. Requests from one event loop turn are posted to the worker
+ * together.
+ */
 export type LabRequest = {
   readonly id: number;
   readonly run: RunId;
@@ -87,7 +108,7 @@ export type LabRequest = {
 
 export type LabAnswer = { readonly id: number; readonly answer: RequestAnswer };
 
-/** A frame for another node. */
+/** An outgoing frame addressed to another node. */
 export type OutFrame = { readonly to: NodeId; readonly priority: Priority; readonly frame: Uint8Array };
 
 /** Why a worker stopped by itself. */
@@ -98,7 +119,7 @@ export type NodeFailure = {
   readonly isDiskUnreadable: boolean;
 };
 
-/** Messages of the lab's worker to the page. */
+/** The messages that a node worker sends to its page. */
 export type FromLab =
   | { readonly type: 'opened' }
   | { readonly type: 'frames'; readonly frames: readonly OutFrame[] }
@@ -109,19 +130,19 @@ export type FromLab =
       readonly wanted: boolean;
     }
   | { readonly type: 'answers'; readonly answers: readonly LabAnswer[] }
-  /** Comes before every answer that shows what it tells of. */
+  /** A watch or session notice. It is sent before any reply that reflects the same change. */
   | { readonly type: 'notice'; readonly run: RunId; readonly notice: Notice }
-  /** Null: the step was taken. */
+  /** The result of a `step`. `error` is null on success. */
   | { readonly type: 'stepped'; readonly id: number; readonly error: StepError | null }
-  /** It has paused at the milestone that it was told. */
+  /** Reports that the node has paused at the requested milestone. */
   | { readonly type: 'reached'; readonly run: RunId }
-  /** Null: no such instance runs here. */
+  /** The reply to `inputs`. `recording` is null if the instance does not run on this node. */
   | { readonly type: 'inputs'; readonly id: number; readonly recording: InputRecording | null }
   | {
       readonly type: 'headlines';
-      /** The newest state, or evidence. */
+      /** The node's latest state event, or evidence of equivocation. */
       readonly events: readonly TraceEvent[];
-      /** Messages that each fault has touched at this node, by fault id. */
+      /** The number of messages that each fault has affected at this node, by fault id. */
       readonly touched: { readonly [fault: string]: number };
     }
   | { readonly type: 'trace'; readonly chunk: TraceChunk }

@@ -5,7 +5,7 @@ import { LabChannels } from './lab-channels.js';
 import type { FromLab } from './messages.js';
 import { PageNetwork } from './page-network.js';
 
-/** The worker's network, what it posted to the page, and how its requests were answered. */
+/** Creates a worker network and records the messages that it posts and the results of its link requests. */
 function pageNetwork() {
   const posted: FromLab[] = [];
   const answers: string[] = [];
@@ -24,8 +24,8 @@ function pageNetwork() {
   return { time, network, posted, answers, connect };
 }
 
-describe("the worker's requests for links", () => {
-  test('are told to the page with their owner, and taken back so', () => {
+describe("the worker's link requests", () => {
+  test('posts each request and release to the page with its owner', () => {
     const { network, posted, connect } = pageNetwork();
     connect('p', 'run1/server');
     network.disconnect('p', 'run1/server');
@@ -35,7 +35,7 @@ describe("the worker's requests for links", () => {
     ]);
   });
 
-  test('are each answered once: by the link that comes up, or by the try that fails', () => {
+  test('answers each request once, when the link comes up or the attempt fails', () => {
     const { network, answers, connect } = pageNetwork();
     connect('p', 'run1/server');
     connect('p', 'run1/detector');
@@ -47,7 +47,7 @@ describe("the worker's requests for links", () => {
     expect(answers).toEqual(['run1/server p failed', 'run1/detector p failed', 'run1/server q up']);
   });
 
-  test('for a link that is up are answered later, though the page has nothing to tell', () => {
+  test('answers a request for an existing link asynchronously, without a message from the page', () => {
     const { time, network, answers, connect } = pageNetwork();
     network.peer('p', true);
     connect('p', 'run1/server');
@@ -56,7 +56,7 @@ describe("the worker's requests for links", () => {
     expect(answers).toEqual(['run1/server p up']);
   });
 
-  test('leave the page its turn, even if each answer brings about the next request', () => {
+  test('yields to the event loop even if each answer triggers another request', () => {
     const { time, network } = pageNetwork();
     network.peer('p', true);
     let asked = 0;
@@ -65,13 +65,13 @@ describe("the worker's requests for links", () => {
       if (asked < 1_000) network.connect('p', 'run1/server', ask);
     };
     ask();
-    // All that belongs to this turn.
+    // Run only the callbacks of the current turn.
     time.run();
     expect(asked).toBe(1);
     network.disconnect('p', 'run1/server');
   });
 
-  test('that were taken back are not answered', () => {
+  test('does not answer a request that was withdrawn', () => {
     const { network, answers, connect } = pageNetwork();
     connect('p', 'run1/server');
     network.disconnect('p', 'run1/server');

@@ -4,10 +4,16 @@ import type { LabChannels } from './lab-channels.js';
 import type { OutFrame } from './messages.js';
 import type { LabWorkerPorts } from './ports.js';
 
-/** Frames queued for the page between two turns; the page's own queues come after it. */
+/**
+ * Maximum number of frames queued for the page in one event loop turn. The page has its own queues after this
+ * one.
+ */
 const outboxFramesMax = 8_192;
 
-/** Sends frames over this worker's own channels, and where there is none, hands them to the page, those of one turn in one message. */
+/**
+ * The runtime's network inside the worker. It sends frames over the worker's own data channels where
+ * possible, and otherwise posts them to the page in one batch per event loop turn.
+ */
 export class PageNetwork implements Network {
   readonly #ports: Pick<LabWorkerPorts, 'post' | 'clock'>;
   readonly #channels: LabChannels;
@@ -43,7 +49,8 @@ export class PageNetwork implements Network {
   connect(peer: NodeId, owner: string, done: (up: boolean) => void): void {
     this.#requests.add(peer, owner, done);
     this.#ports.post({ type: 'wantLink', peer, owner, wanted: true });
-    // The page tells of changes alone. In a turn of its own: who asks again at each answer must not keep the page unheard.
+    // The page reports only changes, so answer here for a link that is already up. Use a new task, so that a
+    // caller that reconnects on every answer cannot starve the page's messages.
     if (this.#peers.has(peer))
       this.#ports.clock.schedule(0, () => this.#requests.settle(peer, this.#peers.has(peer)));
   }
@@ -53,7 +60,7 @@ export class PageNetwork implements Network {
     this.#ports.post({ type: 'wantLink', peer, owner, wanted: false });
   }
 
-  /** The page's try to get a link has failed. */
+  /** Handles the page's report that an attempt to establish a link failed. */
   linkFailed(peer: NodeId): void {
     this.#requests.settle(peer, false);
   }
@@ -61,7 +68,7 @@ export class PageNetwork implements Network {
   #flush(): void {
     const frames = this.#outbox;
     this.#outbox = [];
-    // Copying a frame of a few KiB costs less than the bookkeeping of a transfer.
+    // Copying a frame of a few KiB is cheaper than transferring it.
     this.#ports.post({ type: 'frames', frames });
   }
 }

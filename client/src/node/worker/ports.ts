@@ -5,16 +5,16 @@ import type { OpenDiskOptions, OpenedDisk } from '../disk/index.js';
 import type { StoredKeys } from '../keys/index.js';
 import type { FromLab } from './messages.js';
 
-/** The thread's time. Its timers keep their time in a hidden tab, unlike the page's. */
+/** The worker thread's clock. Unlike the page's timers, its timers are not throttled in a hidden tab. */
 export type WorkerClock = Clock & {
-  /** Runs at the end of the current turn. */
+  /** Runs a callback at the end of the current event loop turn. */
   soon(run: () => void): void;
 };
 
-/** All that a run takes: the protocols above all. */
+/** The lazily loaded module with the code that a run needs, mainly the protocols. */
 export type Registry = typeof import('./registry.js');
 
-/** Signs and checks, and answers later. */
+/** Asynchronous signing and signature verification. */
 export type Signatures = {
   sign(keys: StoredKeys, bytes: Uint8Array, done: (signature: Uint8Array) => void): void;
   verify(
@@ -26,20 +26,20 @@ export type Signatures = {
 };
 
 /**
- * The lab's worker needs these of the thread that it runs in. A port that can't do what it is asked does not answer: whoever made it
- * tells the worker to `fail`.
+ * The environment that a `NodeWorker` needs from its thread. If an operation fails, the port calls the
+ * worker's `fail` instead of the callback.
  */
 export type LabWorkerPorts = {
-  /** Tells the page. */
+  /** Posts a message to the page. */
   readonly post: (message: FromLab) => void;
-  /** Opens the node's disk, or makes it; answers later. */
+  /** Opens or creates the node's disk and calls `done` asynchronously. */
   readonly openDisk: (node: NodeId, options: OpenDiskOptions, done: (opened: OpenedDisk) => void) => void;
-  /** It may have to be loaded. */
+  /** Calls `done` with the protocol registry, loading it first if necessary. */
   readonly findRegistry: (done: (registry: Registry) => void) => void;
   readonly clock: WorkerClock;
-  /** Ms since 1970, by a clock that nobody sets; for the trace alone. */
+  /** Returns ms since the Unix epoch from a clock that cannot be adjusted. Used only for the trace. */
   readonly wallMs: () => number;
   readonly signatures: Signatures;
-  /** As the trace is told to other tabs. */
+  /** Encodes trace events in the format that is sent to other tabs. */
   readonly encodeEvents: (events: readonly TraceEvent[]) => Uint8Array;
 };

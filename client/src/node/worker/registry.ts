@@ -1,3 +1,6 @@
-/** All that a run takes, protocols and what carries them out: loaded apart, so that a tab stands in its room before it has them. */
+/**
+ * The protocols and the code that runs them. This module is loaded separately, so that a tab can join its
+ * room before it arrives.
+ */
 export { createRun } from '@quorate/shared/host';
 export { findProtocol } from '@quorate/shared/registry';

@@ -71,7 +71,7 @@ function teller() {
   return { made, time, headlines, chunks, touched, decided };
 }
 
-test('headlines go five times a second, while they change', () => {
+test('sends at most five summaries per second, and only when they change', () => {
   const { made, time, headlines, touched } = teller();
   made.takeEvents([state(1), state(2)]);
   made.takeEvents([state(3)]);
@@ -80,7 +80,7 @@ test('headlines go five times a second, while they change', () => {
   expect(headlines).toEqual([[2, {}]]);
   time.advance(1);
   expect(headlines.slice(1)).toEqual([[4, {}]]);
-  // Its timers and counts alone are others.
+  // Only timers and counters have changed.
   made.takeEvents([state(4, 1)]);
   time.advance(1_000);
   expect(headlines).toHaveLength(2);
@@ -89,7 +89,7 @@ test('headlines go five times a second, while they change', () => {
   expect(headlines.slice(2)).toEqual([[4, { f: 1 }]]);
 });
 
-test('headlines tell the last words decided, which are news where nothing else is: a broadcast has no index', () => {
+test('sends a summary when only the decided commands change, as in a broadcast without indexes', () => {
   const { made, time, headlines, decided } = teller();
   made.takeEvents([state(0)]);
   time.advance(200);
@@ -101,7 +101,7 @@ test('headlines tell the last words decided, which are news where nothing else i
   ]);
 });
 
-test('who lies is told at once', () => {
+test('sends evidence of equivocation immediately', () => {
   const bytes = { bytes: '', signature: '', from: 'm' };
   const { made, headlines } = teller();
   made.takeEvents([state(1)]);
@@ -114,7 +114,7 @@ test('who lies is told at once', () => {
   ]);
 });
 
-test('a trace that nobody reads goes once a second, and at once when somebody begins to', () => {
+test('flushes the trace once a second without a reader and immediately once there is one', () => {
   const { made, time, chunks } = teller();
   for (let i = 1; i <= 8; i += 1) {
     made.takeEvents([state(i)]);
@@ -128,7 +128,7 @@ test('a trace that nobody reads goes once a second, and at once when somebody be
   expect(chunks).toEqual([5, 3, 1, 1, 1]);
 });
 
-test('a run that was over before this one is told no more', () => {
+test('includes only the current run in a summary', () => {
   const { made, time, headlines } = teller();
   for (let run = 1; run <= 3; run += 1) {
     made.takeEvents([{ ...state(run), run: `run ${run}` }]);

@@ -3,28 +3,31 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import type { LabWorkerPorts } from './ports.js';
 import { TraceWriter } from './trace-writer.js';
 
-/** The newest of a node, for everybody. Real ms. */
+/** The minimum interval between the summaries that a node sends to all tabs, in real ms. */
 const headlinesEveryMs = (): number => 200;
-/** A trace that nobody reads as it comes: to encode and hand on each piece costs more than its events. Real ms. */
+/**
+ * The flush interval, in real ms, for a trace without a live reader. Encoding and posting a chunk costs more
+ * than its events do.
+ */
 const unreadEveryMs = 1_000;
 
 type State = Extract<TraceEvent, { readonly type: 'state' }>;
 
 export type TraceTellerContext = Pick<LabWorkerPorts, 'post' | 'clock' | 'wallMs' | 'encodeEvents'> & {
   readonly life: number;
-  /** Messages that each fault has touched at this node, by fault id. */
+  /** Returns the number of messages that each fault has affected at this node, by fault id. */
   readonly touched: () => { readonly [fault: string]: number };
-  /** What was decided in a run, in words. */
+  /** Returns a run's most recently decided commands and their tally, as text. */
   readonly words: (run: RunId) => Pick<State, 'decided' | 'tally'>;
 };
 
-/** Tells the page what this node does: headlines while they change, and all of it in chunks. */
+/** Reports this node's activity to its page: a summary whenever it changes, and the full trace in chunks. */
 export class TraceTeller {
   readonly #context: TraceTellerContext;
   readonly #writer: TraceWriter;
   readonly #telling: Coalesced;
   #events: TraceEvent[] = [];
-  /** The newest state of the server: a node takes part in one run at a time. */
+  /** The latest state event of the server instance. A node takes part in only one run at a time. */
   #state: State | null = null;
   #applied: { readonly run: RunId; readonly entry: readonly [Index, string] } | null = null;
   #told = JSON.stringify([null, {}]);
@@ -46,7 +49,7 @@ export class TraceTeller {
       if (event.type === 'state') this.#state = event;
       if (event.type === 'applied') this.#applied = { run: event.run, entry: [event.last, event.digest] };
     }
-    // Whoever lies is known to all at once.
+    // Evidence of equivocation is sent to all tabs without delay.
     const evidence = events.filter(({ type }) => type === 'evidence');
     if (evidence.length > 0) this.#tell(evidence);
     this.#telling.ask();
@@ -59,7 +62,7 @@ export class TraceTeller {
     this.#telling.ask();
   }
 
-  /** Whether somebody reads this node's trace as it comes. */
+  /** Sets whether the trace has a live reader. If it has, events are flushed immediately. */
   read(isRead: boolean): void {
     this.#isRead = isRead;
     if (isRead) this.flush();
@@ -90,7 +93,10 @@ export class TraceTeller {
     this.#tell(summary === null ? [] : [summary]);
   }
 
-  /** The newest state, with what those need who follow no trace, and without what only its inspector shows. */
+  /**
+   * Builds the summary from the latest state. It adds the fields needed by tabs that do not follow the trace,
+   * and omits those that only the inspector shows.
+   */
   #summary(): State | null {
     if (this.#state === null) return null;
     const { progress: _, slots: __, ...observation } = this.#state.observation;
@@ -104,7 +110,10 @@ export class TraceTeller {
   }
 }
 
-/** A headline is news if one of these is another. Heartbeats change a state's counts all the time. */
+/**
+ * Returns the fields whose change triggers a new summary. Counters are excluded, because heartbeats change
+ * them constantly.
+ */
 function partsOf({ run, observation, applied, decided, tally }: State): readonly unknown[] {
   const { role, reign, leader, lastIndex, commitIndex, appliedIndex, voters, incoming, learners } =
     observation;

@@ -2,28 +2,29 @@ import { serverInstance } from '@quorate/shared/core';
 import { kindOf, type TraceEvent } from '@quorate/shared/trace';
 
 /**
- * A part of a node's trace, told at one time and encoded once: pages keep it and hand it on as it is. `story`: the events that a reader needs from
- * the beginning. `noise`: the others, messages and states above all; null where it is old, since a later keyframe stands for it.
+ * A batch of a node's trace events. It is encoded once, and pages store and forward it unchanged. `essential`
+ * holds the events that a reader needs from the start of the run. `detail` holds the rest, mainly messages
+ * and states; it is null in old chunks, where a later keyframe replaces it.
  */
 export type TraceChunk = {
-  /** The node's life: it rises with each start of its lab. */
+  /** The node's incarnation number, which increases each time its worker starts. */
   readonly life: number;
-  /** In this life, from 1 on. */
+  /** The chunk's sequence number within the incarnation, starting at 1. */
   readonly number: number;
-  /** When it was told, in ms since 1970 by this machine's clock. */
+  /** When the chunk was written, in ms since the Unix epoch on this machine's clock. */
   readonly wallMs: number;
   readonly story: Uint8Array;
   readonly noise: Uint8Array | null;
 };
 
-/** Encodes a node's trace, a chunk at a time. */
+/** Encodes a node's trace events into chunks. */
 export class TraceWriter {
   readonly #life: number;
   readonly #encode: (events: readonly TraceEvent[]) => Uint8Array;
   #number = 0;
-  /** The last place of which this node has told the words, and has not shown yet that they are decided; 0 for none. */
+  /** The last log index reported as written and not yet shown as committed, or 0 if there is none. */
   #toldUpTo = 0;
-  /** The server has told of another role, and not shown its state since. */
+  /** True if the server has changed role and has not emitted a state event since. */
   #hasNewRole = false;
 
   constructor(life: number, encode: (events: readonly TraceEvent[]) => Uint8Array) {
@@ -48,7 +49,10 @@ export class TraceWriter {
     };
   }
 
-  /** What was written, and the first state that shows it to be decided. Whoever comes late would read that nobody has said anything. */
+  /**
+   * Returns true for a `written` event and for the first state that shows it as committed. Without these, a
+   * late reader would see no commands.
+   */
   #isOfWords(event: TraceEvent): boolean {
     if (event.type === 'written') {
       this.#toldUpTo = event.entries.at(-1)?.[0] ?? this.#toldUpTo;
@@ -60,7 +64,10 @@ export class TraceWriter {
     return true;
   }
 
-  /** The first state after another role. Whoever comes late and goes back would see nodes that nobody has heard of. */
+  /**
+   * Returns true for the first state after a role change. Without it, a late reader who rewinds would see
+   * nodes with no known state.
+   */
   #isOfRole({ type, instance }: TraceEvent): boolean {
     if (instance !== serverInstance || (type !== 'role' && type !== 'state')) return false;
     const isFirst = type === 'state' && this.#hasNewRole;
@@ -69,7 +76,10 @@ export class TraceWriter {
   }
 }
 
-/** Verdicts stand on reports, and on what replicas show of their slots; lab times on how the pace was. No keyframe repeats what was cut. */
+/**
+ * Returns true for events that are always retained. Invariant checks need reports and replicas' slots,
+ * cluster time needs speed changes, and keyframes do not repeat partitions.
+ */
 function isStory(event: TraceEvent): boolean {
   // Proposals name the commands of a violation, which a page that loads later must still be able to show.
   const isJudged =

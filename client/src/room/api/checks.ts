@@ -8,7 +8,7 @@ import type { CommandResult, QuorateErrorCode, StartOptions, Words } from '../..
 import { votersMax } from '../document/document.js';
 import type { Room } from '../room.js';
 
-/** The answer of `make`. An error of the class `Known` goes on as a `QuorateError` of this code. */
+/** Returns the result of `make`. An error of the given class is rethrown as a `QuorateError` with `code`. */
 function inOurTerms<Made>(
   code: QuorateErrorCode,
   Known: new (...args: never[]) => Error,
@@ -33,12 +33,15 @@ export function checkOptions(parse: () => unknown): unknown {
   return inOurTerms('bad-options', OptionsError, parse);
 }
 
-/** Encodes what goes into the log. */
+/** Runs `make` to encode a log command, and converts a `CommandError` to `bad-command`. */
 export function encode(make: () => Uint8Array): Uint8Array {
   return inOurTerms('bad-command', CommandError, make);
 }
 
-/** The store answers some commands with why it can't carry them out: too many entries, say. */
+/**
+ * Decodes a command's result. Returns a `QuorateError` if the store rejected the command, for example because
+ * it has too many entries.
+ */
 export function readResult(bytes: Uint8Array): CommandResult | QuorateError {
   try {
     return decodeResult(bytes);
@@ -49,47 +52,52 @@ export function readResult(bytes: Uint8Array): CommandResult | QuorateError {
   }
 }
 
-/** A saying in a log goes by the entry that it is. */
+/**
+ * Returns the id of a broadcast that was sent through the log, using its log index as the sequence number.
+ */
 export function saidName(origin: NodeId, result: CommandResult | QuorateError): BroadcastId {
   if (result instanceof QuorateError) throw result;
-  if (!('index' in result)) throw new QuorateError('bad-command', 'The store refused it.');
+  if (!('index' in result)) throw new QuorateError('bad-command', 'The store rejected the broadcast.');
   return { origin, incarnation: 1, sequence: result.index };
 }
 
-/** Words for everybody, or one that nobody may see, as people type them. */
+/** Validates user input for preset values or a redacted word. Throws `bad-options` if it is invalid. */
 export function checkWords<Given extends Words | string>(
   schema: v.GenericSchema<unknown, Given>,
   given: unknown,
 ): Given {
   const words = v.safeParse(schema, given);
   if (words.success) return words.output;
-  throw new QuorateError('bad-options', `Not words for a room: ${describeIssues(words.issues)}.`);
+  throw new QuorateError('bad-options', `Invalid preset values or hidden word: ${describeIssues(words.issues)}.`);
 }
 
-/** The voters that were given, or all tabs present; throws `QuorateError` where these can't vote. */
+/**
+ * Validates and returns the given voters, or the present tabs if none are given. Throws a `QuorateError` if
+ * they are not a valid voter set.
+ */
 export function checkVoters(room: Room, given: StartOptions['voters'], min: number, most: number): NodeId[] {
   const max = Math.min(most, votersMax);
   const tabs = room.info().tabs.filter((tab) => !tab.watching);
   const present = tabs.filter((tab) => tab.presence === 'here').map((tab) => tab.id);
   if (given !== undefined && !Array.isArray(given))
-    throw new QuorateError('bad-voters', 'Give a list of node ids, or none for all tabs.');
+    throw new QuorateError('bad-voters', 'Pass a list of node ids, or omit it to use all tabs.');
   const voters = given === undefined ? room.links.inOrderOfJoining(present).slice(0, max) : [...given];
   const known = new Set(tabs.map((tab) => tab.id));
   for (const voter of voters) {
     if (!known.has(voter))
       throw new QuorateError('unknown-node', `There is no tab ${String(voter)} in this room.`);
   }
-  if (new Set(voters).size !== voters.length) throw new QuorateError('bad-voters', 'A voter is named twice.');
+  if (new Set(voters).size !== voters.length) throw new QuorateError('bad-voters', 'A voter is listed twice.');
   if (voters.length !== 1 && (voters.length < min || voters.length > max)) {
     throw new QuorateError(
       'bad-voters',
-      `Choose ${min} to ${max} voters, or one tab alone to try it; these are ${voters.length}.`,
+      `Choose ${min} to ${max} voters, or a single tab to try it alone; you chose ${voters.length}.`,
     );
   }
   return voters;
 }
 
-/** A name as people type it; from a script, it may be anything. */
+/** Validates and normalises a display name. Throws `bad-name`; scripts can pass a value of any type. */
 export function checkName(given: string): string {
   const name = v.safeParse(NameSchema, given);
   if (name.success) return name.output;

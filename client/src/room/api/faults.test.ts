@@ -42,25 +42,25 @@ beforeEach(() => {
   faults = new RoomFaults(access, new RoomLies(access));
 });
 
-test('faults on links are replaced by themselves: whoever lies goes on lying', async () => {
+test('replaces network faults without affecting Byzantine behaviour', async () => {
   const cut = { kind: 'cut', from: a, to: b } as const;
   const [id] = await faults.set([cut]);
   expect(changes).toEqual([{ kind: 'faults', run: 'run', end: 'all', add: [{ id, fault: cut }] }]);
   expect(lies).toEqual([]);
 });
 
-test('one that lies among them is told to, and goes by its own id', async () => {
+test("forwards a Byzantine fault to its node and returns the node's id as the fault id", async () => {
   const cut = { kind: 'cut', from: a, to: b } as const;
   const liar = { kind: 'byzantine', node: b, strategy: 'silent' } as const;
   expect((await faults.set([liar, cut]))[1]).toBe(b);
   expect(await faults.add({ ...liar, plan: 7 })).toBe(b);
   expect([changes.length, lies]).toEqual([1, [`${b} silent 1`, `${b} silent 7`]]);
-  // A lie alone leaves the links as they are.
+  // Setting only a Byzantine fault leaves the network faults unchanged.
   await faults.set([liar]);
   expect(changes).toHaveLength(1);
 });
 
-test('what names somebody who is not here, or is no fault, changes nothing', async () => {
+test('rejects an unknown node or fault id without changing anything', async () => {
   const stranger = { kind: 'cut', from: 'z', to: '*' } as const;
   await expect(faults.set([stranger])).rejects.toMatchObject({ code: 'unknown-node' });
   await expect(faults.add({ kind: 'byzantine', node: 'z', strategy: 'silent' })).rejects.toMatchObject({

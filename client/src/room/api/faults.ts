@@ -7,7 +7,10 @@ import { checkFault } from './checks.js';
 import type { RoomAccess } from './room-access.js';
 import { changeRoom } from './when-done.js';
 
-/** `quorate.faults` over a room: they stand in its document. Lies go on to `quorate.lies`, and are told to the liar alone. */
+/**
+ * Implements `quorate.faults`. Faults are stored in the room document, except Byzantine faults, which go to
+ * `quorate.byzantine` and are sent only to the affected node.
+ */
 export class RoomFaults implements FaultsApi {
   readonly #access: RoomAccess;
   readonly #lies: LiesApi;
@@ -19,8 +22,8 @@ export class RoomFaults implements FaultsApi {
   }
 
   async set(faults: readonly FaultInput[], named?: string): Promise<readonly string[]> {
-    // From a script, it may be anything.
-    if (!Array.isArray(faults)) throw new QuorateError('bad-fault', 'Give a list of faults.');
+    // Scripts can pass a value of any type.
+    if (!Array.isArray(faults)) throw new QuorateError('bad-fault', 'Pass a list of faults.');
     const given: readonly FaultInput[] = faults;
     const links = given.filter((fault) => !isLie(fault)).map((fault) => checkFault(fault));
     const lies = given.filter(isLie);
@@ -60,12 +63,15 @@ export class RoomFaults implements FaultsApi {
     return add.map(({ id }) => id);
   }
 
-  /** Ids unlike those of the host's earlier pages, too: counts of touched messages go by them. */
+  /**
+   * Validates faults and assigns their ids. Ids must be unique across the host's page loads, because fault
+   * counts are keyed by them.
+   */
   #entries(room: Room, faults: readonly Fault[]): FaultEntry[] {
     if (faults.length > faultsMax)
       throw new QuorateError(
         'bad-fault',
-        `At most ${faultsMax} faults at a time. Use '*' for every node, or clear some.`,
+        `At most ${faultsMax} faults can be active at a time. Use '*' for every node, or clear some.`,
       );
     for (const end of faults.flatMap((fault) =>
       fault.kind === 'clock' ? [fault.node] : [fault.from, fault.to],
@@ -79,7 +85,7 @@ export class RoomFaults implements FaultsApi {
   }
 }
 
-/** From a script, it may be anything. */
+/** Returns true for a Byzantine fault. Accepts null and undefined, because scripts can pass anything. */
 function isLie(fault: Partial<FaultInput> | null | undefined): fault is ByzantineInput {
   return fault?.kind === 'byzantine';
 }

@@ -34,7 +34,7 @@ let mayDrive: boolean;
 let picked: string | null;
 let desk: RoomGroups;
 
-/** The host's tab, node 0, in a room of `count` tabs in which these groups run. */
+/** Sets up the host's tab (node 0) in a room of `count` tabs with the given runs. */
 function room(count: number, ...runs: RunEntry[]): void {
   document = { ...createDocument('maple-otter-42', node(0), 1), runs };
   const tabs = Array.from({ length: count }, (_, n) => tab(n));
@@ -76,7 +76,7 @@ beforeEach(() => {
   picked = null;
 });
 
-/** The groups that were asked for, by their nodes' numbers. */
+/** Returns the requested groups as lists of node numbers. */
 const begun = (): number[][] =>
   asked.flatMap((change) =>
     change.kind === 'split'
@@ -85,7 +85,7 @@ const begun = (): number[][] =>
   );
 
 describe('splitting a room', () => {
-  test('makes groups of one size, all in one change, and leaves the rest to watch', async () => {
+  test('creates equal-sized groups in one change and leaves the remaining tabs as observers', async () => {
     room(8);
     expect(await desk.split(3)).toHaveLength(2);
     expect(asked).toHaveLength(1);
@@ -101,14 +101,14 @@ describe('splitting a room', () => {
     });
   });
 
-  test('takes tabs that are in no group yet', async () => {
+  test('uses only tabs that are not in a group yet', async () => {
     room(7, group(1, 0, 1, 2));
     await desk.split(3, { protocol: 'gossip' });
     expect(begun()).toEqual([[3, 4, 5]]);
     expect(asked[0]).toMatchObject({ runs: [{ protocol: 'gossip' }] });
   });
 
-  test('takes the groups that were made by hand', async () => {
+  test('accepts explicit member lists', async () => {
     room(6);
     await desk.split([[node(5)], [node(4), node(0), node(2)]]);
     expect(begun()).toEqual([[5], [4, 0, 2]]);
@@ -116,22 +116,22 @@ describe('splitting a room', () => {
 
   test.each<[string, unknown, unknown, string]>([
     ['too few tabs', 7, {}, 'bad-voters'],
-    ['a size that survives nothing', 2, {}, 'bad-voters'],
+    ['a size that tolerates no crash', 2, {}, 'bad-voters'],
     ['no size', 'five', {}, 'bad-voters'],
     ['no groups', [], {}, 'bad-voters'],
-    ['a group of nobody', [[]], {}, 'bad-voters'],
+    ['an empty group', [[]], {}, 'bad-voters'],
     ['no list', [null], {}, 'bad-voters'],
     ['a tab in two groups', [[node(1)], [node(1)]], {}, 'bad-voters'],
     ['a stranger', [[node(9)]], {}, 'unknown-node'],
     ['an unknown protocol', 3, { protocol: 'telepathy' }, 'unknown-protocol'],
     ['bad options', 3, { options: { electionTimeoutMinMs: 'soon' } }, 'bad-options'],
-  ])('refuses %s', async (_, how, options, code) => {
+  ])('rejects %s', async (_, how, options, code) => {
     room(6);
     await expect(desk.split(how as number, options as object)).rejects.toMatchObject({ code });
     expect(asked).toEqual([]);
   });
 
-  test('is for whoever drives the lab', async () => {
+  test('rejects split and stop from a tab that may not control the cluster', async () => {
     room(6);
     mayDrive = false;
     await expect(desk.split(3)).rejects.toMatchObject({ code: 'not-host' });
@@ -139,8 +139,8 @@ describe('splitting a room', () => {
   });
 });
 
-describe('groups that run', () => {
-  test('are listed by their numbers, with the own one and the one that is looked at', () => {
+describe('running groups', () => {
+  test("lists groups by number and marks the tab's own group and the one in view", () => {
     room(6, group(2, 3, 4, 5), group(1, 0, 1, 2));
     const shown = (): unknown[] => desk.list().map(({ name, own, shown }) => [name, own, shown]);
     expect(shown()).toEqual([
@@ -154,10 +154,10 @@ describe('groups that run', () => {
     ]);
     desk.show();
     expect(picked).toBeNull();
-    expect(() => desk.show('run3')).toThrow('No run run3 is on.');
+    expect(() => desk.show('run3')).toThrow('Run run3 is not active.');
   });
 
-  test('stop one by one, or all', async () => {
+  test('stops one group or all of them', async () => {
     room(6, group(1, 0, 1, 2), group(2, 3, 4, 5), { ...group(3, 1), running: false });
     await desk.stop('run2');
     await desk.stop();
@@ -168,7 +168,7 @@ describe('groups that run', () => {
     await expect(desk.stop('run3')).rejects.toMatchObject({ code: 'not-running' });
   });
 
-  test('are none where a run is the whole room’s', async () => {
+  test('lists no groups when the run spans the whole room', async () => {
     room(3, { ...group(1, 0, 1, 2), group: null });
     expect(desk.list()).toEqual([]);
     await expect(desk.stop()).rejects.toMatchObject({ code: 'not-running' });

@@ -9,12 +9,12 @@ import { newRun, startable } from './new-run.js';
 import type { RoomAccess } from './room-access.js';
 import { changeRoom, restartCrashed } from './when-done.js';
 
-/** A group's name in scripts; screens have it in their own language. */
+/** Returns a group's English name for the API. The UI has its own localised names. */
 export function groupName(number: number): string {
   return `Group ${number}`;
 }
 
-/** `quorate.groups` over a room. */
+/** Implements `quorate.groups` for a room. */
 export class RoomGroups implements GroupsApi {
   readonly #access: RoomAccess;
   readonly #observed: () => ObservedRuns | null;
@@ -64,11 +64,11 @@ export class RoomGroups implements GroupsApi {
     const found = startable(protocol);
     const lists = membersOf(room, document, how, found.voters.min);
     if (runsOn(document).length + lists.length > groupsMax)
-      throw new QuorateError('too-large', `At most ${groupsMax} groups at one time.`);
+      throw new QuorateError('too-large', `At most ${groupsMax} groups can run at a time.`);
     const groups = lists.map((list) => checkVoters(room, list ?? [], found.voters.min, found.voters.max));
     const all = groups.flat();
     if (new Set(all).size !== all.length)
-      throw new QuorateError('bad-voters', 'A tab is named in two groups.');
+      throw new QuorateError('bad-voters', 'A tab is listed in two groups.');
     const runs = groups.map((voters, i) => newRun(room, document, found, { voters, options, group: i + 1 }));
     await restartCrashed(room, (node) => all.includes(node));
     await changeRoom(room, { kind: 'split', runs });
@@ -82,19 +82,22 @@ export class RoomGroups implements GroupsApi {
     }
     const { room, document } = this.#access.drives();
     const runs = runsOn(document).flatMap(({ id, group }) => (group === null ? [] : [id]));
-    if (runs.length === 0) throw new QuorateError('not-running', 'No groups run. Split the room first.');
+    if (runs.length === 0) throw new QuorateError('not-running', 'No groups are running. Split the room first.');
     return changeRoom(room, { kind: 'stopGroups', runs });
   }
 
   show(run?: string): void {
     const room = this.#access.joined();
     if (run !== undefined && runOn(room.document, run) === null)
-      throw new QuorateError('not-running', `No run ${String(run)} is on.`);
+      throw new QuorateError('not-running', `Run ${String(run)} is not active.`);
     room.show(run ?? null);
   }
 }
 
-/** The tabs of each new group: as given, or so many each of those that are free. */
+/**
+ * Returns the members of each new group: the given lists, or the free tabs divided into groups of the given
+ * size.
+ */
 function membersOf(
   room: Room,
   document: RoomDocument,
@@ -105,16 +108,16 @@ function membersOf(
   if (typeof how !== 'number' || !Number.isSafeInteger(how) || (how !== 1 && how < votersMin)) {
     throw new QuorateError(
       'bad-voters',
-      `Give how many tabs a group has, 1 or at least ${votersMin}, or lists of node ids.`,
+      `Pass a group size (1, or at least ${votersMin}) or lists of node ids.`,
     );
   }
   const free = freeTabs(room, document);
   const { groups } = planGroups(free, how);
   if (groups.length > 0) return groups;
-  throw new QuorateError('bad-voters', `A group of ${how} takes more tabs than are free: ${free.length}.`);
+  throw new QuorateError('bad-voters', `A group of ${how} needs more tabs than the ${free.length} that are free.`);
 }
 
-/** Tabs that take part in no group, in the order of joining. */
+/** Returns the tabs that are in no group, in join order. */
 function freeTabs(room: Room, document: RoomDocument): readonly TabInfo[] {
   const taken = new Set(runsOn(document).flatMap(({ servers }) => servers));
   const { tabs } = room.info();

@@ -2,8 +2,8 @@ import { checkLinearizability } from '@quorate/shared/check';
 import { describe, expect, test } from 'vitest';
 import { History } from './history.js';
 
-describe('the history of a tab', () => {
-  test('has two lines an operation, as an outside checker reads them', () => {
+describe('OperationHistory', () => {
+  test("records an invocation and a completion for each operation in the checker's format", () => {
     const history = new History('node1', 'run', () => 0);
     const put = history.invoke({ op: 'put', path: '/a', value: 1, ifVersion: 0 });
     const get = history.invoke({ op: 'get', path: '/a' });
@@ -34,7 +34,7 @@ describe('the history of a tab', () => {
     expect(checkLinearizability(history.lines()).verdict).toBe('linearizable');
   });
 
-  test('leaves out looks at what goes by itself, or stands where only its answer told', () => {
+  test('omits reads of ephemeral and sequential entries', () => {
     const history = new History('node1', 'run', () => 0);
     const owner = { session: 1, client: 'node2', sessionMs: 10_000 };
     const found = { ok: true, op: 'get', value: 'ada', version: 1 } as const;
@@ -43,7 +43,7 @@ describe('the history of a tab', () => {
     expect(history.lines()).toEqual([]);
   });
 
-  test('has no lines of a command that was certainly not taken, and an open end where a full store refused it', () => {
+  test('omits a command that was not executed and records an unknown outcome when the store is full', () => {
     const history = new History('node1', 'run', () => 0);
     const kept = history.invoke({ op: 'put', path: '/a', value: 1 });
     history.invoke({ op: 'put', path: '/a', value: 2 })('not-taken');
@@ -55,7 +55,7 @@ describe('the history of a tab', () => {
     ]);
   });
 
-  test('forgets the oldest operations whole: no end is left without its beginning', () => {
+  test('evicts the oldest operations whole, leaving no completion without its invocation', () => {
     const history = new History('node1', 'run', () => 0, 8);
     const slow = history.invoke({ op: 'put', path: '/slow', value: 1 });
     for (let i = 0; i < 100; i += 1)

@@ -1,12 +1,15 @@
 import type { PlainCommand } from '@quorate/shared/store';
 import type { Command, CommandResult, HistoryLine, Json } from '../../api/types.js';
 
-/** Operations of one run remembered in one tab; the oldest go first, both lines of each. */
+/**
+ * Maximum number of operations of one run that a tab remembers. The oldest are evicted first, both lines at
+ * once.
+ */
 const operationsMax = 50_000;
 
 /**
- * This tab's operations of one run, as an outside linearizability checker reads them: each run has a store of its own.
- * Times are ms since 1970, of this machine.
+ * Records this tab's operations in one run, in the format that an external linearizability checker reads.
+ * Each run has its own store and so its own history. Times are local ms since the Unix epoch.
  */
 export class History {
   readonly run: string;
@@ -15,10 +18,10 @@ export class History {
   readonly #operationsMax: number;
   #lines: HistoryLine[] = [];
   #nextOp = 1;
-  /** Operations up to this one have no lines any more. */
+  /** The lines of all operations up to this number have been evicted. */
   #forgotten = 0;
 
-  /** `wallMs`: ms since 1970, with fractions, alike for all tabs of a machine. */
+  /** `wallMs` returns fractional ms since the Unix epoch, on a clock shared by all tabs of a machine. */
   constructor(process: string, run: string, wallMs: () => number, most = operationsMax) {
     this.#process = process;
     this.run = run;
@@ -31,8 +34,8 @@ export class History {
   }
 
   /**
-   * Writes the invocation down. Answers with a function to call once, with what came of it: a command that was certainly
-   * not carried out (`not-taken`) leaves no line.
+   * Records an invocation and returns a function to call once with its outcome. A command that was definitely
+   * not executed (`not-taken`) is removed from the history.
    */
   invoke(command: PlainCommand): (outcome: CommandResult | 'unknown' | 'not-taken') => void {
     const op = this.#nextOp++;
@@ -41,7 +44,7 @@ export class History {
     return (outcome) => {
       if (outcome === 'not-taken' || goesByItself(outcome)) this.#remove(op);
       else if (outcome === 'unknown') this.#add(op, command, 'info', written);
-      // A full store refused it, whether or not the condition held: to a checker, nothing is known.
+      // A full store rejects the command regardless of its condition, so the checker learns nothing from it.
       else if (!outcome.ok) this.#add(op, command, outcome.reason === 'full' ? 'info' : 'fail', written);
       else this.#add(op, command, 'ok', foundValue(outcome) ?? written);
     };
@@ -53,7 +56,7 @@ export class History {
   }
 
   #add(op: number, command: PlainCommand, type: HistoryLine['type'], value: Json): void {
-    // An end without its beginning would be none to a checker.
+    // A checker cannot use a completion whose invocation has been evicted.
     if (op <= this.#forgotten) return;
     const ifVersion = 'ifVersion' in command ? command.ifVersion : undefined;
     this.#lines.push({
@@ -66,7 +69,7 @@ export class History {
       ...(ifVersion === undefined ? {} : { ifVersion }),
       timeMs: this.#wallMs(),
     });
-    // Cut in large pieces: a cut for each operation would cost the square.
+    // Evict in large batches; evicting once per operation would take quadratic time.
     if (this.#nextOp - this.#forgotten <= 1.25 * this.#operationsMax) return;
     this.#forgotten = this.#nextOp - this.#operationsMax;
     this.#lines = this.#lines.filter((line) => line.op > this.#forgotten);
@@ -74,8 +77,9 @@ export class History {
 }
 
 /**
- * The command as a checker knows it; null where no line could explain what becomes of it: an ephemeral entry goes by itself, and where a
- * sequential one is, only its answer tells.
+ * Converts a command to the form that the checker understands. Returns null if a history cannot describe its
+ * effect: an ephemeral entry disappears by itself, and a sequential entry's path is known only from the
+ * result.
  */
 export function asPlain(command: Command): PlainCommand | null {
   if (command.op === 'watch') return null;
@@ -86,7 +90,7 @@ export function asPlain(command: Command): PlainCommand | null {
 
 const sequentialPath = /\d{10}$/;
 
-/** What was found there has no line that wrote it. */
+/** Returns true for a read of an ephemeral or sequential entry, whose write is not in the history. */
 function goesByItself(outcome: CommandResult | 'unknown'): boolean {
   if (typeof outcome === 'string' || !outcome.ok || outcome.op !== 'get') return false;
   return outcome.owner !== undefined || sequentialPath.test(outcome.path);
@@ -98,7 +102,7 @@ function writtenValue(command: PlainCommand): Json {
   return null;
 }
 
-/** The answer to a get or a list; undefined where the command writes. */
+/** Returns the result of a `get` or `list`, or undefined for a write. */
 function foundValue(result: CommandResult): Json | undefined {
   if (!result.ok) return undefined;
   if (result.op === 'get') return result.value;

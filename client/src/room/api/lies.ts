@@ -4,7 +4,7 @@ import { checkByzantine } from './checks.js';
 import type { RoomAccess } from './room-access.js';
 import { whenDone } from './when-done.js';
 
-/** `quorate.lies` over a room. */
+/** Implements `quorate.byzantine` for a room. */
 export class RoomLies implements LiesApi {
   readonly #access: RoomAccess;
 

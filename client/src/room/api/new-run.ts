@@ -6,14 +6,16 @@ import { checkOptions } from './checks.js';
 
 type FoundFacts = NonNullable<ReturnType<typeof findFacts>>;
 
-/** The protocol of this name. Throws `QuorateError` `unknown-protocol`. */
+/**
+ * Returns the manifest of the named protocol. Throws an `unknown-protocol` `QuorateError` if there is none.
+ */
 export function startable(name: string | undefined): FoundFacts {
   const found = findFacts(name ?? '');
   if (found !== null) return found;
   const known = runnableProtocols().join(', ');
   throw new QuorateError(
     'unknown-protocol',
-    `There is no protocol ${String(name)} here. Give one of: ${known}.`,
+    `Unknown protocol ${String(name)}. Use one of: ${known}.`,
   );
 }
 
@@ -22,7 +24,9 @@ export function newRunId({ document, page }: Room, protocol: string): string {
   return `${protocol}-${(document?.version ?? 0) + 1}-${chance}`;
 }
 
-/** A run that is about to begin: of the whole room, or of the group with this number. */
+/**
+ * Creates the document entry for a new run, either for the whole room or for the group with the given number.
+ */
 export function newRun(
   room: Room,
   document: RoomDocument,
@@ -36,7 +40,7 @@ export function newRun(
     group,
     voters,
     servers: voters,
-    // In a group only voters take part.
+    // In a group, only voters take part.
     retired: [],
     observers: group === null && protocol.voters.observe?.(parsed) === true,
     salvaged: null,

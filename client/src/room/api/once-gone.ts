@@ -1,12 +1,13 @@
 import { majority, type NodeId } from '@quorate/shared/core';
 import type { Room } from '../room.js';
 
-/** A tab that is being loaded anew is back within so long. Real ms. */
+/** How long a reloading tab may take to come back, in real ms. */
 const backWithinMs = 10_000;
 
 /**
- * Calls back once a change to these voters waits in vain: a newcomer has gone, or a majority of them has. The protocol would wait as well, but by
- * the lab's clock, which people can't wait for in slow motion. Answers with what ends the watch.
+ * Calls `onStalled` when a change to these voters cannot complete, because a new voter or a majority has
+ * gone. The protocol would also time out, but in cluster time, which takes too long in slow motion. Returns a
+ * function that stops watching.
  */
 export function onceGone(
   room: Room,

@@ -8,7 +8,7 @@ import { changeRoom, whenDone } from './when-done.js';
 
 type Standing = { readonly room: Room; readonly question: Question };
 
-/** `quorate.questions` over a room. */
+/** Implements `quorate.polls` for a room. */
 export class RoomQuestions implements QuestionsApi {
   readonly #access: RoomAccess;
 
@@ -18,11 +18,11 @@ export class RoomQuestions implements QuestionsApi {
 
   async ask(given: QuestionInput): Promise<void> {
     const room = this.#access.joined();
-    // From a script, it may be anything.
+    // Scripts can pass a value of any type.
     const parsed = v.safeParse(AskedSchema, { facts: [], ...given, run: room.runInView?.id ?? null });
     if (!parsed.success) {
       const [issue] = parsed.issues;
-      throw new QuorateError('bad-options', `${v.getDotPath(issue) ?? 'The question'}: ${issue.message}.`);
+      throw new QuorateError('bad-options', `${v.getDotPath(issue) ?? 'The poll'}: ${issue.message}.`);
     }
     await changeRoom(room, { kind: 'ask', question: parsed.output });
   }
@@ -30,7 +30,7 @@ export class RoomQuestions implements QuestionsApi {
   async answer(choice: number): Promise<void> {
     const room = this.#access.joined();
     if (room.lab === null)
-      throw new QuorateError('watching', 'This page only watches. Join the room to answer.');
+      throw new QuorateError('watching', 'This page is only an observer. Join the room to answer.');
     await whenDone((done) => room.answers.answer(choice, done));
   }
 
@@ -60,14 +60,14 @@ export class RoomQuestions implements QuestionsApi {
   #standing(): Standing {
     const room = this.#access.joined();
     const question = room.document?.question ?? null;
-    if (question === null) throw new QuorateError('no-question', 'Nobody asks anything now.');
+    if (question === null) throw new QuorateError('no-question', 'No poll is open.');
     return { room, question };
   }
 
-  /** Only who has asked knows the answers. */
+  /** Returns the current poll if this tab opened it. Only that tab has the answers. */
   #own(): Standing {
     const standing = this.#standing();
     if (standing.question.by === standing.room.self) return standing;
-    throw new QuorateError('not-allowed', 'Another tab has asked this. You can withdraw it.');
+    throw new QuorateError('not-allowed', 'Another tab opened this poll. You can withdraw it.');
   }
 }

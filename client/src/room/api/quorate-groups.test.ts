@@ -22,7 +22,7 @@ const two: RunEntry = {
   revealed: [{ node: node(3), strategy: 'silent', ended: false }],
 };
 
-/** Where a node's event stands in its trace. */
+/** The common envelope fields of a trace event. */
 const at = { life: 1, seq: 1, count: 1, report: 1, instance: 'server', clock: 1, atMs: 1, wallMs: 1 };
 
 const tab = (n: number): TabInfo => ({
@@ -34,7 +34,7 @@ const tab = (n: number): TabInfo => ({
   watching: false,
   link: 'direct',
   presence: 'here',
-  // Crashed by button, one of each group.
+  // One node in each group was crashed manually.
   lab: n === 1 || n === 4 ? 'crashed' : 'running',
   hidden: false,
   browser: '',
@@ -44,7 +44,7 @@ const tab = (n: number): TabInfo => ({
 let changes: Change[];
 let orders: [node: string, action: OrderAction][];
 let asked: unknown[];
-/** A cluster's answer to this tab's own node. */
+/** The cluster's reply to a request from this tab's node. */
 let answer: LabOutcome;
 let refusal: QuorateError | null;
 let telemetry: Telemetry;
@@ -60,7 +60,9 @@ beforeEach(() => {
   summaries = new Telemetry(100);
 });
 
-/** The API of node `self` in a room of eight where two groups run; the host drives. */
+/**
+ * Returns the API of node `self`, with control permission, in a room of eight tabs with two running groups.
+ */
 function enter(self: number, picked: string | null = null, runs: RunEntry[] = [one, two]): Quorate {
   const document = { ...createDocument('maple-otter-42', node(0), 1), runs };
   const lab: Pick<Lab, 'alive' | 'control'> = {
@@ -104,8 +106,8 @@ function enter(self: number, picked: string | null = null, runs: RunEntry[] = [o
   return quorate;
 }
 
-describe('what drives the lab', () => {
-  test('acts on the group that this tab looks at, or on the one that is named', async () => {
+describe('cluster controls with groups', () => {
+  test('acts on the group in view unless another run is named', async () => {
     const quorate = enter(0);
     await quorate.resume();
     await enter(0, 'run2').resume();
@@ -122,7 +124,7 @@ describe('what drives the lab', () => {
     await expect(quorate.pause('run3')).rejects.toMatchObject({ code: 'not-running' });
   });
 
-  test('steps at a node of that group, and at no other', async () => {
+  test('rejects a step at a node outside the group', async () => {
     const quorate = enter(0);
     await quorate.step({ node: node(2), fire: 'election' });
     expect(orders).toMatchObject([[node(2), { kind: 'fire' }]]);
@@ -131,13 +133,13 @@ describe('what drives the lab', () => {
     });
   });
 
-  test('calms one group: what has crashed in another stays so', async () => {
+  test('clears faults in one group without restarting crashed nodes in another', async () => {
     await enter(0).calm();
     expect(orders).toEqual([[node(1), 'restart']]);
     expect(changes).toEqual([{ kind: 'pause', run: 'run1', paused: false, until: null }]);
   });
 
-  test('starts whole: voters that had crashed are back, or nothing starts', async () => {
+  test('restarts crashed voters before starting a run and starts nothing if that fails', async () => {
     const quorate = enter(0, null, []);
     await quorate.start({ protocol: 'raft', voters: [0, 1, 2].map(node) });
     await quorate.groups.split([[1, 2, 3].map(node)]);
@@ -153,15 +155,15 @@ describe('what drives the lab', () => {
   });
 });
 
-test('who lies in one group is left out of the verdict on that one alone', () => {
+test("excludes a Byzantine node only from its own group's verdict", () => {
   const quorate = enter(0);
   telemetry.heard(node(0), [{ type: 'started', recovered: false, node: node(0), run: 'run1', ...at }]);
   expect(quorate.safety('run1')?.leftOut).toEqual([]);
   expect(quorate.safety('run2')?.leftOut).toEqual([node(3)]);
 });
 
-describe('the voters of a group', () => {
-  test('are changed by its own node; who comes is added first, and who goes leaves the group after', async () => {
+describe('membership changes in a group', () => {
+  test("reconfigures through the tab's own node, adding new servers first and retiring old ones afterwards", async () => {
     const voters = [0, 1, 6].map(node);
     await enter(0).reconfigure(voters);
     expect(asked).toEqual([['run1', { kind: 'reconfigure', voters }]]);
@@ -171,7 +173,7 @@ describe('the voters of a group', () => {
     ]);
   });
 
-  test('are asked of the one that leads by who is in another group, or in none, as soon as there is one', async () => {
+  test("sends an outside tab's request through the group's leader once there is one", async () => {
     const action = { kind: 'transferLeadership', to: node(3) } as const;
     const log = { firstIndex: 1, lastIndex: 1, commitIndex: 1, appliedIndex: 1, logReigns: [] };
     const observation = { role: 'leader', reign: 1, leader: node(5), ...log, detail: {} };
@@ -187,7 +189,7 @@ describe('the voters of a group', () => {
     expect(asked).toEqual([]);
   });
 
-  test('let go whom they could not take, where it is sure that they did not', async () => {
+  test('retires new servers after a definite failure but keeps them after a timeout', async () => {
     const voters = [0, 1, 6].map(node);
     const left = { kind: 'retireServers', run: 'run1', nodes: [node(6)] };
     answer = { ok: false, error: 'not-caught-up' };
@@ -200,7 +202,7 @@ describe('the voters of a group', () => {
   });
 });
 
-test('a tab in no group sends nothing, and says why', async () => {
+test('rejects requests from a tab that is in no group with watching', async () => {
   const quorate = enter(7);
   expect(quorate.status()).toMatchObject({ run: 'run1', group: 'Group 1', takesPart: false, role: null });
   await expect(quorate.submit({ op: 'get', path: '/a' })).rejects.toMatchObject({ code: 'watching' });

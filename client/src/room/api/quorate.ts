@@ -71,21 +71,21 @@ import { findSpokesman } from './spokesman.js';
 import { checkStep } from './step-input.js';
 import { changeRoom, orderNode, restartCrashed, restartForNewRun, whenDone } from './when-done.js';
 
-/** The right call for a protocol of each kind. */
+/** The hint to show when a method is called that does not fit the protocol's kind. */
 const insteadOf: { readonly [kind in ProtocolKind]: string } = {
-  log: 'This protocol agrees on a log: use quorate.submit.',
+  log: 'This protocol replicates a log: use quorate.submit.',
   broadcast: 'This protocol has no store: use quorate.broadcast.',
-  decision: 'This protocol decides on one value: use quorate.propose.',
+  decision: 'This protocol chooses a single value: use quorate.propose.',
 };
 
-/** From a script, a value may be anything. */
+/** Returns the error for a script that passes a value that is not JSON. */
 function notJson(): QuorateError {
-  return new QuorateError('bad-command', 'Give a JSON value: a text, a number, a list, an object.');
+  return new QuorateError('bad-command', 'Pass a JSON value: a string, number, array or object.');
 }
 
 type Asks = { readonly room: Room; readonly run: RunEntry; readonly lab: Lab };
 
-/** Has this tab's node ask its cluster; answers with the result, or why there is none. */
+/** Sends a request to the cluster through this tab's node. Resolves to the result or an error. */
 async function ask(
   { room, run, lab }: Asks,
   kind: 'propose' | 'read',
@@ -95,7 +95,7 @@ async function ask(
   return resultOf(await new Promise<LabOutcome>((done) => lab.request(run.id, kind, operation, done)));
 }
 
-/** `window.quorate` over a room, and before there is one. */
+/** Implements `window.quorate`. It exists before the tab has joined a room. */
 export class Quorate implements QuorateApi {
   readonly #access = new RoomAccess();
   readonly lies: LiesApi = new RoomLies(this.#access);
@@ -107,7 +107,7 @@ export class Quorate implements QuorateApi {
     appoint: async (node) => {
       const { tabs } = this.#access.joined().info();
       if (tabs.some((tab) => tab.id === node && tab.watching))
-        throw new QuorateError('watching', 'A watching page has no key to sign with.');
+        throw new QuorateError('watching', 'An observer has no key to sign with.');
       await this.#change({ kind: 'appoint', node: this.#access.tab(node) });
     },
     dismiss: async (node) => this.#change({ kind: 'dismiss', node: this.#access.tab(node) }),
@@ -136,7 +136,7 @@ export class Quorate implements QuorateApi {
   #observed: ObservedRuns | null = null;
   #safety = new SafetyRuns();
 
-  /** Lets the API speak for this room. */
+  /** Connects the API to a room. */
   attach(room: Room): void {
     this.#access.room = room;
     this.#history = null;
@@ -155,7 +155,7 @@ export class Quorate implements QuorateApi {
       );
     observe(summaries.events());
     summaries.on(observe);
-    // The new lab starts from its disk: the old one's role and state say nothing of it.
+    // A restarted node recovers from disk, so discard the crashed incarnation's state.
     room.onChange(() => {
       if (room.lab?.alive === false) observed.forgetOwn();
       observed.forget(room.document?.removed ?? []);
@@ -174,7 +174,7 @@ export class Quorate implements QuorateApi {
     const { room } = this.#access;
     const run = room?.runInView ?? null;
     const isOurs = run !== null && room?.run?.id === run.id;
-    // A watching page has no lab, nor has another group's run one here: to them, a run is on when the room says so.
+    // An observer has no node, and none for another group's run, so rely on the document there.
     const alive = !isOurs || (room?.lab?.alive ?? true);
     const seen = run === null ? null : (this.#observed?.of(run.id) ?? null);
     const initial = run?.voters ?? [];
@@ -205,7 +205,7 @@ export class Quorate implements QuorateApi {
 
   async start(given: StartOptions): Promise<string> {
     const { room, document } = this.#access.drives();
-    // From a script, it may be anything.
+    // Scripts can pass a value of any type.
     const { protocol, voters, options }: Partial<StartOptions> = given ?? {};
     refuseSecond(runsOn(document));
     const found = startable(protocol);
@@ -225,18 +225,18 @@ export class Quorate implements QuorateApi {
     const { room, run } = this.#access.drivesRun(named);
     const found = findFacts(run.protocol);
     if (found === null || !Array.isArray(given))
-      throw new QuorateError('bad-voters', 'Give the list of node ids that are to vote.');
-    // Two survive no crash; on the way from one to three they are right all the same.
+      throw new QuorateError('bad-voters', 'Pass the list of node ids that should vote.');
+    // Two voters tolerate no crash, but are a valid step between one and three.
     const voters = checkVoters(room, given, 1, found.voters.max);
     await withServerRights(room, run, voters, () => this.#changeVoters(room, run, voters));
   }
 
-  /** Gives the change up where it waits for somebody who has gone. */
+  /** Changes the voters, and cancels the change if it is waiting for a node that has gone. */
   async #changeVoters(room: Room, run: RunEntry, voters: readonly string[]): Promise<void> {
     const before = (this.#observed?.of(run.id)?.membership(run.voters) ?? run).voters;
     const newcomers = voters.filter((id) => !before.includes(id));
     const callOff = (): void => {
-      // The change itself answers: that it was called off, or that it had gone too far for that.
+      // The original request reports whether it was cancelled or had progressed too far.
       this.#control(room, run, { kind: 'reconfigure', voters: before }).catch(() => undefined);
     };
     const stopWatching = onceGone(room, voters, newcomers, callOff);
@@ -261,13 +261,13 @@ export class Quorate implements QuorateApi {
     if (lackingMajority(known, isLeft) === null) {
       throw new QuorateError(
         'majority-here',
-        'A majority of the voters is here: nothing has to be given up.',
+        'A majority of the voters is present, so no recovery is needed.',
       );
     }
-    // Whoever has the log may have the best one, also who was about to vote.
+    // Any node that has the log may have the best copy, including learners.
     const holders = [...new Set([...known.voters, ...known.incoming, ...known.learners])].filter(isLeft);
     const kept = observed?.mostAdvanced(holders) ?? null;
-    if (kept === null) throw new QuorateError('unreachable', 'No voter is left whose log is known.');
+    if (kept === null) throw new QuorateError('unreachable', 'No surviving voter has a known log.');
     const survivors = [...new Set([kept.node, ...holders])].slice(0, findFacts(run.protocol)?.voters.max);
     const salvaged = { ...kept, run: run.id };
     const next: RunEntry = {
@@ -333,12 +333,12 @@ export class Quorate implements QuorateApi {
     { of = 'value', sessionMs }: WatchOptions = {},
   ): Promise<CommandResult> {
     if (typeof told !== 'function')
-      throw new QuorateError('bad-command', 'Give a function that is to be told: quorate.watch(path, told).');
+      throw new QuorateError('bad-command', 'Pass a callback: quorate.watch(path, callback).');
     const { run, lab } = this.#asks('log');
     const command = { op: 'watch', path, of } as const;
     const result = await this.submit(sessionMs === undefined ? command : { ...command, sessionMs });
     const tell = async (index: number | null): Promise<void> => {
-      // What goes wrong in a script is no fault of the lab's.
+      // Yield first, so that an error in the script cannot affect the node.
       await undefined;
       told({ path: result.path, of, index });
     };
@@ -365,12 +365,12 @@ export class Quorate implements QuorateApi {
     return { value: readPayload(payload, previewMax) as Json, by };
   }
 
-  /** The parts of a request, where this tab can make one to a protocol of these kinds. */
+  /** Returns the room, run and node for a request. Throws unless the protocol is of one of `kinds`. */
   #asks(...kinds: readonly ProtocolKind[]): Asks {
     const room = this.#access.joined();
     const { run, lab } = room;
     if (lab === null)
-      throw new QuorateError('watching', 'This page only watches. Join the room to submit commands.');
+      throw new QuorateError('watching', 'This page is only an observer. Join the room to submit commands.');
     if (run === null) throw noRun(room);
     if (!lab.alive)
       throw new QuorateError('crashed', 'This node has crashed. Restart it first: quorate.restart().');
@@ -389,7 +389,7 @@ export class Quorate implements QuorateApi {
     const run = named === undefined ? room?.runInView : runs.find(({ id }) => id === named);
     if (room === null || run === null || run === undefined) return null;
     room.trace.lookForAWhile(run.id);
-    // Secret liars, known to their owner or the host, must not show in what others look at.
+    // Secret Byzantine nodes must not show up in a verdict that others can see.
     const revealed = run.revealed.map(({ node }) => node);
     const proved = room.trace.evidence.provedLiars(run.id);
     const removed = room.document?.removed.filter((node) => hasServer(run, node));
@@ -409,15 +409,15 @@ export class Quorate implements QuorateApi {
   async inputs(instance: string = serverInstance): Promise<InputRecording> {
     const room = this.#access.joined();
     const { lab, run } = room;
-    if (lab === null) throw new QuorateError('watching', 'This page only watches: it has no node.');
+    if (lab === null) throw new QuorateError('watching', 'This page is only an observer and has no node.');
     if (run === null) throw noRun(room);
     const recording = await new Promise<InputsOutcome>((done) => lab.inputs(run.id, instance, done));
     if (recording === 'crashed')
-      throw new QuorateError('crashed', 'This node has crashed, and its recording went with it.');
+      throw new QuorateError('crashed', 'This node has crashed, and its recorded inputs were lost.');
     if (recording === null)
       throw new QuorateError(
         'not-running',
-        `This node runs no ${instance}: it has no vote, or no such part.`,
+        `This node runs no ${instance} instance: it is not a voter, or there is no such instance.`,
       );
     return recording;
   }
@@ -425,7 +425,7 @@ export class Quorate implements QuorateApi {
   async permit(given: Students): Promise<void> {
     const students = studentRights.find((right) => right === given);
     if (students === undefined)
-      throw new QuorateError('bad-options', `Give one of: ${studentRights.join(', ')}.`);
+      throw new QuorateError('bad-options', `Use one of: ${studentRights.join(', ')}.`);
     await this.#change({ kind: 'permit', students });
   }
 
@@ -474,9 +474,9 @@ export class Quorate implements QuorateApi {
 
   async pause(named?: string, reason?: PauseReason): Promise<void> {
     const { room, run } = this.#access.drivesRun(named);
-    // From a script, it may be anything.
+    // Scripts can pass a value of any type.
     if (reason !== undefined && !pauseReasons.includes(reason))
-      throw new QuorateError('bad-options', `Give no reason, or one of: ${pauseReasons.join(', ')}.`);
+      throw new QuorateError('bad-options', `Omit the reason, or use one of: ${pauseReasons.join(', ')}.`);
     const why = reason === undefined ? {} : { reason };
     await changeRoom(room, { kind: 'pause', run: run.id, paused: true, until: null, ...why });
   }
@@ -501,9 +501,9 @@ export class Quorate implements QuorateApi {
       const committed = this.#observed?.of(run.id)?.committed ?? 0;
       return changeRoom(room, { kind: 'pause', run: run.id, paused: false, until: order.until, committed });
     }
-    if (!run.paused) throw new QuorateError('not-paused', 'The lab runs. Pause it first: quorate.pause().');
+    if (!run.paused) throw new QuorateError('not-paused', 'The run is not paused. Pause it first: quorate.pause().');
     if (!takesPart(run, order.node))
-      throw new QuorateError('unknown-node', `${order.node} takes no part in that run.`);
+      throw new QuorateError('unknown-node', `${order.node} is not part of that run.`);
     await orderNode(room, order.node, order.step);
   }
 
@@ -511,10 +511,10 @@ export class Quorate implements QuorateApi {
     return changeRoom(this.#access.joined(), change);
   }
 
-  /** Has a cluster asked: by this tab's node, where it takes part, else by the one that leads it. */
+  /** Sends a control request through this tab's node if it is in the run, or else through the leader. */
   async #control(room: Room, run: RunEntry, action: ControlAction): Promise<void> {
     if (room.lab === null)
-      throw new QuorateError('watching', 'This page only watches: it has no node that could ask.');
+      throw new QuorateError('watching', 'This page is an observer and has no node to send from.');
     if (!takesPart(run, room.self)) {
       const leader = () => this.#observed?.of(run.id)?.fromOutside(null).leader ?? null;
       return orderNode(room, await findSpokesman(room, run, leader), control(run, action));
@@ -530,7 +530,7 @@ export class Quorate implements QuorateApi {
     if (typeof given !== 'number' || !(pace >= paceMin)) {
       throw new QuorateError(
         'bad-pace',
-        'Give 1 for real time, or less: 1/40 is forty times slower, 1/1000 the slowest.',
+        'Use a speed from 1 (real time) down to 1/1000; 1/40 is forty times slower.',
       );
     }
     const { room } = this.#access.drives();
@@ -544,11 +544,11 @@ export class Quorate implements QuorateApi {
 
 const noEvidence: readonly Evidence[] = [];
 
-/** Why this tab's node takes part in nothing. */
+/** Returns the error that explains why this tab's node is in no run. */
 function noRun({ document }: Room): QuorateError {
   return runsOn(document).length === 0
-    ? new QuorateError('not-running', 'No protocol runs. The host starts one.')
-    : new QuorateError('watching', 'This tab is in no group: it only watches.');
+    ? new QuorateError('not-running', 'No protocol is running. The host can start one.')
+    : new QuorateError('watching', 'This tab is in no group and can only observe.');
 }
 
 function control({ id: run }: RunEntry, action: ControlAction): OrderAction {

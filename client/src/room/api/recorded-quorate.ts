@@ -6,16 +6,16 @@ import { ObservedRuns } from '../trace/observed-runs.js';
 import { type JudgedRun, SafetyRuns } from '../trace/safety-runs.js';
 import { Quorate } from './quorate.js';
 
-/** A run that is over, as this API tells of it. */
+/** The data of a finished run that `RecordedQuorate` exposes. */
 export type ToldRun = JudgedRun & {
-  /** Whose reports count for nothing. */
+  /** Byzantine nodes, whose reports are excluded from invariant checks. */
   readonly liars: readonly string[];
   readonly names: { readonly [node: string]: string };
   readonly hiddenWords: readonly string[];
   readonly events: readonly TraceEvent[];
 };
 
-/** `window.quorate` over a run that is over: it can be asked, and nothing can be done. */
+/** A read-only `window.quorate` for a recorded run. Queries work and actions fail. */
 export class RecordedQuorate extends Quorate {
   readonly #run: ToldRun;
   readonly #safety = new SafetyRuns();
@@ -89,7 +89,7 @@ const emptyRoom: RoomInfo = {
   liars: [],
 };
 
-/** Who has gone by the end is told by the trace. */
+/** Creates a `TabInfo` that is always present. The trace shows which nodes had gone by the end. */
 function tabOf([id, name]: readonly [string, string]): TabInfo {
   return {
     id,

@@ -4,17 +4,18 @@ import type { RunEntry } from '../document/document.js';
 import { failureSentences } from '../orders/failures.js';
 import type { Room } from '../room.js';
 
-/** How long a group may be without a leader before who wants something of it is told so: as long as a request may take. Real ms. */
+/** How long to wait for a group to elect a leader, in real ms. It equals the request timeout. */
 const leaderlessMsMax = 60_000;
 
 /**
- * The node through which somebody outside asks a group for other voters or another leader: the one that leads. To any other its leader would
- * not listen, for it may be a student's. Where nobody leads yet, as at a group's start, this waits for the first who does.
+ * Resolves to a group's leader, waiting for an election if necessary. A tab outside the group sends
+ * membership changes and leadership transfers through that node. The leader would reject them from any other
+ * member, which may belong to a student.
  */
 export function findSpokesman(room: Room, run: RunEntry, leader: () => NodeId | null): Promise<NodeId> {
   return new Promise((resolve, reject) => {
     if (!run.servers.some((node) => room.isUp(node)))
-      return reject(new QuorateError('unreachable', 'Nobody of that group is here.'));
+      return reject(new QuorateError('unreachable', 'No member of that group is present.'));
     const found = leader();
     if (found !== null) return resolve(found);
     const stopListening = room.trace.summaries.on(() => {

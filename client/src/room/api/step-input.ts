@@ -3,12 +3,12 @@ import { type LabStep, type Milestone, milestones } from '@quorate/shared/host';
 import { QuorateError } from '../../api/error.js';
 import type { StepInput } from '../../api/types.js';
 
-/** One step as `step` was asked for it: a thing that is to happen at one node, or something to run on to. */
+/** A validated `step` argument: an event to execute at one node, or a milestone to run until. */
 export type CheckedStep = { readonly node: string; readonly step: LabStep } | { readonly until: Milestone };
 
-/** Checks what a script gave to `step`. Throws `QuorateError` `bad-step`. */
+/** Validates the argument of `step`. Throws a `bad-step` `QuorateError` if it is invalid. */
 export function checkStep(given: StepInput): CheckedStep {
-  // From a script, it may be anything.
+  // Scripts can pass a value of any type.
   const asked: { readonly [key: string]: unknown } = { ...given };
   const { node, deliver, lose, fire, instance = serverInstance, until } = asked;
   const milestone = milestones.find((each) => each === until);
@@ -21,6 +21,6 @@ export function checkStep(given: StepInput): CheckedStep {
   }
   throw new QuorateError(
     'bad-step',
-    `Give {node, deliver: message id}, {node, lose: message id}, {node, fire: timer}, or {until: '${milestones.join("' | '")}'}.`,
+    `Pass {node, deliver: message id}, {node, lose: message id}, {node, fire: timer}, or {until: '${milestones.join("' | '")}'}.`,
   );
 }

@@ -4,7 +4,7 @@ import type { OrderAction } from '../news/order.js';
 import type { Room } from '../room.js';
 import type { Done } from '../tools/done.js';
 
-/** A promise for scripts, of a call that answers by callback. Rejects with the `QuorateError` that it answers. */
+/** Converts a callback-style call into a promise that rejects with the call's `QuorateError`. */
 export function whenDone(ask: (done: Done) => void): Promise<void> {
   return new Promise((resolve, reject) => {
     ask((error) => {
@@ -22,7 +22,10 @@ export function orderNode(room: Room, node: NodeId, action: OrderAction): Promis
   return whenDone((done) => room.order(node, action, done));
 }
 
-/** Brings back the nodes among these that have crashed while their tabs are still here. Rejects when one could not be reached. */
+/**
+ * Restarts the selected nodes that have crashed while their tabs are still present. Rejects if one is
+ * unreachable.
+ */
 export async function restartCrashed(room: Room, isMeant: (node: NodeId) => boolean): Promise<void> {
   const crashed = room
     .info()
@@ -36,7 +39,7 @@ export async function restartForNewRun(room: Room, voters: readonly NodeId[]): P
   await Promise.all([
     restartCrashed(room, (node) => voters.includes(node)),
     restartCrashed(room, (node) => !voters.includes(node)).catch((error: unknown) =>
-      console.warn('A crashed node without a vote could not be restarted:', error),
+      console.warn('A crashed non-voting node could not be restarted:', error),
     ),
   ]);
 }

@@ -18,10 +18,10 @@ beforeAll(async () => {
 const node = (n: number): string => `node${n}`.padEnd(26, 'x');
 const run = (id: string): RunEntry => runEntry(id, [node(1)]);
 
-/** The run of the whole room. */
+/** Returns the room-wide run. */
 const currentRun = (document: RoomDocument): RunEntry | null => runOf(document, node(0));
 
-/** The version after these changes, all by the host. */
+/** Returns the version that results from the host making these changes. */
 async function after(changes: readonly Change[], base = version): Promise<RoomVersion> {
   let last = base;
   for (const change of changes) last = await changed(last, host, change);
@@ -37,8 +37,8 @@ const codeOf = (base: RoomVersion, change: Change): string | null => {
   }
 };
 
-describe('a change', () => {
-  test('counts for its signer, rises in version, and never back in time', () => {
+describe('applyChange', () => {
+  test("increments the version and the signer's change count without moving the timestamp back", () => {
     const { document } = applyChange(version, { kind: 'pace', pace: 0.5 }, host.node, 5);
     expect(document).toMatchObject({
       version: 2,
@@ -48,7 +48,7 @@ describe('a change', () => {
     });
   });
 
-  test('revives no run that is over: its nodes would contradict what they once signed in it', async () => {
+  test('refuses to restart a run that has ended', async () => {
     const over = await after([
       { kind: 'start', run: run('one') },
       { kind: 'stop', run: 'one' },
@@ -58,7 +58,7 @@ describe('a change', () => {
     expect(codeOf(over, { kind: 'start', run: run('two') })).toBeNull();
   });
 
-  test('starts one run at a time, changes the one that is on, and stops it', async () => {
+  test('starts one run at a time, modifies it while it is active, and stops it', async () => {
     const started = await after([{ kind: 'start', run: run('one') }]);
     expect(codeOf(started, { kind: 'start', run: run('two') })).toBe('already-running');
     const fault = { kind: 'cut', from: '*', to: '*' } as const;
@@ -100,7 +100,7 @@ describe('a change', () => {
     for (const change of late) expect(codeOf(stopped, change), change.kind).toBe('not-running');
   });
 
-  test('ends one run and begins another where one is salvaged', async () => {
+  test('stops the old run and starts a new one on unsafe recovery', async () => {
     const salvaged = await after([
       { kind: 'start', run: run('one') },
       { kind: 'salvage', run: 'one', next: run('two') },
@@ -111,7 +111,7 @@ describe('a change', () => {
     ]);
   });
 
-  test('that names too many is refused: names, removed tabs, co-hosts, hidden words', async () => {
+  test('enforces the limits on names, removed tabs, co-hosts and hidden words', async () => {
     const many = (count: number, change: (n: number) => Change): Change[] =>
       Array.from({ length: count }, (_, n) => change(n));
     const cases: [number, (n: number) => Change][] = [
@@ -127,7 +127,7 @@ describe('a change', () => {
     }
   });
 
-  test('removes neither the host nor a co-host, and appoints nobody who was removed', async () => {
+  test('refuses to remove the host or a co-host, or to appoint a removed tab', async () => {
     const appointed = await after([{ kind: 'appoint', node: node(1) }]);
     expect(codeOf(appointed, { kind: 'remove', node: node(1) })).toBe('not-allowed');
     expect(codeOf(appointed, { kind: 'remove', node: host.node })).toBe('not-allowed');
@@ -138,14 +138,14 @@ describe('a change', () => {
     expect(codeOf(dismissed, { kind: 'remove', node: node(1) })).toBeNull();
   });
 
-  test('that ends the room stops every run, and nothing follows it', async () => {
+  test('stops every run when the room ends and rejects later changes', async () => {
     const ended = await after([{ kind: 'start', run: run('one') }, { kind: 'end' }]);
     expect(ended.document).toMatchObject({ ended: true });
     expect(currentRun(ended.document)).toBeNull();
     expect(codeOf(ended, { kind: 'pace', pace: 0.5 })).toBe('ended');
   });
 
-  test('forgets the count of those who sign no more, never of those who do', async () => {
+  test('evicts the change counts of former signers but never of current ones', async () => {
     const others = Array.from({ length: signersMax - 1 }, (_, n) => ({ by: node(n), count: 1 }));
     const document = { ...version.document, changes: [...version.document.changes, ...others] };
     const full = { ...version, document, charter: { ...version.charter, coHosts: [node(0)] } };
@@ -170,7 +170,7 @@ describe('groups', () => {
   const entry = (base: RoomVersion, id: string): RunEntry | undefined =>
     base.document.runs.find((each) => each.id === id);
 
-  test('begin together in one version, and not beside a run of the whole room', async () => {
+  test('starts all groups in one version, and never alongside a room-wide run', async () => {
     const begun = await after([split]);
     expect(begun.document.version).toBe(version.document.version + 1);
     expect(onIn(begun)).toEqual([
@@ -183,7 +183,7 @@ describe('groups', () => {
     expect(codeOf(whole, split)).toBe('already-running');
   });
 
-  test('share no node: neither at the start, nor by joining later, nor by salvage', async () => {
+  test('keeps a node out of two groups at start, on addServers and on unsafe recovery', async () => {
     const begun = await after([split]);
     const over = { kind: 'split', runs: [group('three', 3, 7, 6)] } as const satisfies Change;
     expect(codeOf(begun, over)).toBe('in-another-group');
@@ -197,7 +197,7 @@ describe('groups', () => {
     expect(codeOf(free, over)).toBeNull();
   });
 
-  test('that began at the same time all begin: whoever comes second gets the next number', async () => {
+  test('gives a group the next free number when its preferred number is taken', async () => {
     const begun = await after([split, { kind: 'split', runs: [group('three', 1, 7), group('four', 2, 8)] }]);
     expect(onIn(begun)).toEqual([
       ['one', 1],
@@ -207,13 +207,13 @@ describe('groups', () => {
     ]);
   });
 
-  test('are at most so many', async () => {
+  test('enforces the maximum number of groups', async () => {
     const many = Array.from({ length: groupsMax }, (_, n) => group(`group${n}`, n + 1, n));
     const full = await after([{ kind: 'split', runs: many }]);
     expect(codeOf(full, { kind: 'split', runs: [group('more', 1, groupsMax)] })).toBe('too-large');
   });
 
-  test('have faults, pace, pause and nodes of their own: what is done to one leaves the other as it was', async () => {
+  test("changes one group's faults, speed, pause state and nodes without affecting another", async () => {
     const begun = await after([split]);
     const fault = { id: 'a', fault: { kind: 'cut', from: '*', to: '*' } } as const;
     const changes: readonly Change[] = [
@@ -240,12 +240,12 @@ describe('groups', () => {
     expect(last.document.pace).toBe(1);
   });
 
-  test('keep their pace where that of the room is changed', async () => {
+  test("keeps each group's speed when the room's speed changes", async () => {
     const slower = await after([split, { kind: 'pace', pace: 0.5 }]);
     expect(slower.document).toMatchObject({ pace: 0.5, runs: [{ pace: 1 }, { pace: 1 }] });
   });
 
-  test('let go whom they do not need, but not everybody', async () => {
+  test('frees retired nodes to join another group but refuses to empty a group', async () => {
     const begun = await after([split, { kind: 'retireServers', run: 'one', nodes: [node(1)] }]);
     expect(codeOf(begun, { kind: 'addServers', run: 'two', servers: [node(1)] })).toBeNull();
     expect(codeOf(begun, { kind: 'retireServers', run: 'one', nodes: [node(2), node(3)] })).toBe(
@@ -253,7 +253,7 @@ describe('groups', () => {
     );
   });
 
-  test('stop together: those that are still on, and none that has begun since', async () => {
+  test('stops the listed groups that are still active and leaves newer groups running', async () => {
     const begun = await after([
       split,
       { kind: 'stop', run: 'one' },
@@ -265,7 +265,7 @@ describe('groups', () => {
     expect(codeOf(stopped, { ...stop, runs: [...stop.runs] })).toBe('not-running');
   });
 
-  test('stay groups when they are salvaged', async () => {
+  test("keeps a group's number after unsafe recovery", async () => {
     const salvaged = await after([
       split,
       { kind: 'salvage', run: 'two', next: { ...group('next', 9, 4), group: null } },
@@ -276,7 +276,7 @@ describe('groups', () => {
     ]);
   });
 
-  test('reveals a liar with a server of the run, in its newest ways alone, until the run ends', async () => {
+  test("records a server's latest revealed Byzantine strategies while the run is active", async () => {
     const reveal = (strategies: ('silent' | 'random' | 'replay')[], n = 1): Change => ({
       kind: 'reveal',
       run: 'a',

@@ -37,24 +37,24 @@ import { RunIdSchema } from './run-id.js';
 import { coHostsMax, type RoomVersion } from './signed.js';
 import { HiddenWordSchema, hiddenWordsMax, WordsSchema } from './words.js';
 
-/** A node, and ways in which it lies in a run. */
+/** The fields that identify a node's Byzantine strategies in a run. */
 const lies = { run: RunIdSchema, node: NodeIdSchema, strategies: liarSpecSchema.entries.strategies };
 const FaultIdSchema = v.pipe(v.string(), v.maxLength(64));
 
 /**
- * The changes that the room document can have. A change is data: a tab that may not sign sends it to one that may, and a change that
- * another one has overtaken is made again on top of it.
+ * The changes that can be made to the room document. Changes are plain data, so a tab that cannot sign can
+ * send one to a tab that can, and a change that loses to a concurrent one can be reapplied.
  */
 export const ChangeSchema = v.variant('kind', [
-  /** One run of the whole room. */
+  /** Starts a run for the whole room. */
   v.object({ kind: v.literal('start'), run: RunEntrySchema }),
-  /** Runs side by side, each with its own nodes. */
+  /** Starts several concurrent runs, each with its own nodes. */
   v.object({
     kind: v.literal('split'),
     runs: v.pipe(v.array(RunEntrySchema), v.minLength(1), v.maxLength(groupsMax)),
   }),
   v.object({ kind: v.literal('stop'), run: RunIdSchema }),
-  /** Stops the groups that were on when somebody asked for it. Groups that have begun since go on. */
+  /** Stops the groups that were running when the request was made. Groups started since then continue. */
   v.object({
     kind: v.literal('stopGroups'),
     runs: v.pipe(v.array(RunIdSchema), v.minLength(1), v.maxLength(groupsMax)),
@@ -62,40 +62,40 @@ export const ChangeSchema = v.variant('kind', [
   v.object({ kind: v.literal('addServers'), run: RunIdSchema, servers: ServersSchema }),
   /** Revokes the server rights of nodes that have no vote. In a group they also leave it, and are free to join another. */
   v.object({ kind: v.literal('retireServers'), run: RunIdSchema, nodes: ServersSchema }),
-  /** UNSAFE: ends one run and begins another with what is left of it. */
+  /** Unsafe recovery: stops a run and starts another from its surviving state. */
   v.object({ kind: v.literal('salvage'), run: RunIdSchema, next: RunEntrySchema }),
-  /** `until`: what the lab goes on to, and then pauses; null where it just runs, or stands still. */
+  /** Pauses or resumes a run. `until` is the milestone at which it pauses again, or null for none. */
   v.object({
     kind: v.literal('pause'),
     run: RunIdSchema,
     paused: v.boolean(),
     until: v.nullable(v.picklist(milestones)),
-    /** Up to there some node is known to have decided. */
+    /** The highest index that any node is known to have committed. */
     committed: v.optional(CounterSchema),
-    /** What it stands still for. */
+    /** Why the run is being paused. */
     reason: v.optional(v.picklist(pauseReasons)),
   }),
-  /** Some node has come to what the run was to go on to: it pauses. */
+  /** Pauses the run because a node has reached the requested milestone. */
   v.object({ kind: v.literal('reached'), run: RunIdSchema, serial: CounterSchema }),
-  /** The pace of the whole room's run, if one is on, and of later runs. */
+  /** Sets the speed of the room-wide run, if there is one, and of future runs. */
   v.object({ kind: v.literal('pace'), pace: PaceSchema }),
   v.object({ kind: v.literal('groupPace'), run: RunIdSchema, pace: PaceSchema }),
   v.object({
     kind: v.literal('faults'),
     run: RunIdSchema,
-    /** Ids of those to end; `all` ends all of them. */
+    /** The ids of the faults to remove, or `all`. */
     end: v.union([v.literal('all'), v.pipe(v.array(FaultIdSchema), v.maxLength(faultsMax))]),
     add: v.pipe(v.array(FaultEntrySchema), v.maxLength(faultsMax)),
   }),
-  /** Tells everybody that a node lies, and in which ways. */
+  /** Makes a node's Byzantine strategies public. */
   v.object({ kind: v.literal('reveal'), ...lies }),
-  /** Tells everybody that a node that was revealed lies in these ways no more. */
+  /** Announces that a revealed node no longer uses these Byzantine strategies. */
   v.object({ kind: v.literal('recant'), ...lies }),
-  /** Whether tabs keep their connection to the signaling server. */
+  /** Sets whether tabs stay connected to the signaling server. */
   v.object({ kind: v.literal('introductions'), wanted: v.boolean() }),
-  /** Puts a question to everybody, in the place of the last one. */
+  /** Opens a poll, replacing the previous one. */
   v.object({ kind: v.literal('ask'), question: AskedSchema }),
-  /** Has the question go a step further; `outcome` when it is told. */
+  /** Moves the poll to a later phase. `outcome` is set when the result is revealed. */
   v.object({
     kind: v.literal('askOn'),
     question: CounterSchema,
@@ -111,12 +111,12 @@ export const ChangeSchema = v.variant('kind', [
   v.object({ kind: v.literal('withdraw'), question: CounterSchema }),
   v.object({ kind: v.literal('permit'), students: v.picklist(studentRights) }),
   v.object({ kind: v.literal('words'), words: WordsSchema }),
-  /** Covers a word on every screen. */
+  /** Redacts a word on every screen. */
   v.object({ kind: v.literal('hideWord'), word: HiddenWordSchema }),
   v.object({ kind: v.literal('showWord'), word: HiddenWordSchema }),
   v.object({ kind: v.literal('rename'), node: NodeIdSchema, name: NameSchema }),
   v.object({ kind: v.literal('remove'), node: NodeIdSchema }),
-  /** Lets in again who was removed. */
+  /** Allows a removed tab to join again. */
   v.object({ kind: v.literal('readmit'), node: NodeIdSchema }),
   v.object({ kind: v.literal('appoint'), node: NodeIdSchema }),
   v.object({ kind: v.literal('dismiss'), node: NodeIdSchema }),
@@ -129,7 +129,10 @@ type Runs = RoomDocument['runs'];
 type Made<Kind extends ChangeKind> = Extract<Change, { kind: Kind }>;
 type Applied = { readonly document: RoomDocument; readonly coHosts: readonly NodeId[] };
 
-/** The version that follows when `signer` makes this change; not signed yet. Throws `QuorateError` where it can't be made any more. */
+/**
+ * Returns the unsigned document and co-host list that result from `signer` making this change. Throws a
+ * `QuorateError` if the change no longer applies.
+ */
 export function applyChange(version: RoomVersion, change: Change, signer: NodeId, nowMs: number): Applied {
   const { document, charter } = version;
   if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
@@ -149,11 +152,14 @@ export function applyChange(version: RoomVersion, change: Change, signer: NodeId
   };
 }
 
-/** Nodes have freed what they knew of a run that is over: in a second life of it they would contradict what they once signed. */
+/**
+ * Throws if a stopped run would become active again. Its nodes have deleted their state and could contradict
+ * what they signed.
+ */
 function refuseRevival({ runs }: RoomDocument, after: Runs): void {
   const isOver = (id: RunId): boolean => runs.some((run) => run.id === id && !run.running);
   if (after.some((run) => run.running && isOver(run.id)))
-    throw new QuorateError('not-running', 'That run is over. Start a new one: quorate.start().');
+    throw new QuorateError('not-running', 'That run has ended. Start a new one: quorate.start().');
 }
 
 function fieldsAfter(version: RoomVersion, change: Change, signer: NodeId): Partial<RoomDocument> {
@@ -263,7 +269,7 @@ function pausedAfter(
   if (!paused && question?.run === id && takesAnswers(question))
     throw new QuorateError(
       'question-stands',
-      'The class is being asked something: close the question first.',
+      'A poll is open. Close it first.',
     );
   const wish = until === null ? null : { milestone: until, committed, serial: document.version };
   const stoppedAt = paused ? (reason ?? null) : null;
@@ -275,7 +281,7 @@ function reachedAfter(document: RoomDocument, { run: id, serial }: Made<'reached
   if (until?.serial !== serial)
     throw new QuorateError(
       'nothing-waits',
-      'The run goes on to something else by now, or has paused already.',
+      'The run has already paused or is now waiting for another milestone.',
     );
   return changeRun(document.runs, id, { paused: true, until: null, stoppedAt: until.milestone });
 }
@@ -287,7 +293,7 @@ function faultsAfter(document: RoomDocument, { run: id, end, add }: Made<'faults
   if (faults.length > faultsMax) {
     throw new QuorateError(
       'bad-fault',
-      `At most ${faultsMax} faults at a time. Use '*' for every node, or clear some.`,
+      `At most ${faultsMax} faults can be active at a time. Use '*' for every node, or clear some.`,
     );
   }
   return changeRun(document.runs, id, { faults });
@@ -298,7 +304,7 @@ function revealedAfter(document: RoomDocument, { run: id, node, strategies }: Ma
   if (!servers.includes(node))
     throw new QuorateError(
       'unknown-node',
-      `${node} has no server in that run: there is nothing to lie with.`,
+      `${node} has no server in that run, so it cannot be Byzantine.`,
     );
   const others = revealed.filter((liar) => liar.node !== node);
   return changeRun(document.runs, id, {
@@ -318,7 +324,7 @@ function hiddenAfter({ hiddenWords }: RoomDocument, word: string): RoomDocument[
   if (hiddenWords.length >= hiddenWordsMax)
     throw new QuorateError(
       'too-large',
-      `At most ${hiddenWordsMax} words can be hidden: show one of them again.`,
+      `At most ${hiddenWordsMax} words can be hidden. Show one of them again first.`,
     );
   return [...hiddenWords, word];
 }
@@ -335,7 +341,7 @@ function removedAfter({ document, charter }: RoomVersion, node: NodeId): RoomDoc
   if (node === host || charter.coHosts.includes(node)) {
     throw new QuorateError(
       'not-allowed',
-      'Neither the host nor a co-host can be removed: the host dismisses a co-host first.',
+      'The host and co-hosts cannot be removed. The host must dismiss a co-host first.',
     );
   }
   if (removed.includes(node)) return removed;
@@ -358,7 +364,7 @@ function coHostsAfter(
   return [...coHosts, change.node];
 }
 
-/** Counts one more change of `signer`. Who signs no more is forgotten first. */
+/** Increments the change count of `signer`. If the list is full, former signers are evicted. */
 function countChange({ document, charter }: RoomVersion, signer: NodeId): RoomDocument['changes'] {
   const count = nextCounter(changesBy(document, signer));
   const changes = [...document.changes.filter(({ by }) => by !== signer), { by: signer, count }];

@@ -20,21 +20,21 @@ const run = (id: string, running: boolean): RunEntry => runEntry(id, [host], { r
 
 const [ada, jun, leo] = ['b', 'c', 'd'].map((letter) => letter.repeat(26)) as [string, string, string];
 
-/** A group of these nodes. */
+/** Creates a group with these nodes. */
 function group(number: number, servers: string[], running = true): RunEntry {
   return { ...run(`group${number}`, running), group: number, voters: servers, servers };
 }
 
-describe('the run of the whole room', () => {
+describe('a room-wide run', () => {
   const runs = [run('one', false), run('two', true), run('three', false)];
 
-  test('is the newest that is on, and everybody takes part in it', () => {
+  test('assigns every node to the newest active run', () => {
     for (const node of [host, ada]) expect(runOf({ ...fresh, runs }, node)?.id).toBe('two');
     expect(runOf({ ...fresh, runs: [run('one', false)] }, host)).toBeNull();
     expect(runOf(null, host)).toBeNull();
   });
 
-  test('is looked at, whatever else was picked', () => {
+  test('stays in view regardless of the selected run', () => {
     for (const picked of [null, 'two', 'three', 'none'])
       expect(runInView({ ...fresh, runs }, ada, picked)?.id).toBe('two');
   });
@@ -44,20 +44,20 @@ describe('groups', () => {
   const runs = [group(2, [ada, jun]), group(1, [host]), group(3, [leo], false)];
   const document = { ...fresh, runs };
 
-  test('are on side by side, in the order of their numbers', () => {
+  test('lists active groups in order of their numbers', () => {
     expect(runsOn(document).map(({ id }) => id)).toEqual(['group1', 'group2']);
     expect(runOn(document, 'group2')?.group).toBe(2);
     expect(runOn(document, 'group3')).toBeNull();
     expect(runsMax).toBeGreaterThan(groupsMax);
   });
 
-  test('have their own nodes alone: who is in none takes part in none', () => {
+  test('assigns each node to its own group and other nodes to none', () => {
     expect(runOf(document, host)?.id).toBe('group1');
     expect(runOf(document, jun)?.id).toBe('group2');
     expect(runOf(document, leo)).toBeNull();
   });
 
-  test('are looked at by whom they belong to, until another is picked, and while that one is on', () => {
+  test("shows a node's own group unless another active group is selected", () => {
     expect(runInView(document, jun, null)?.id).toBe('group2');
     expect(runInView(document, jun, 'group1')?.id).toBe('group1');
     expect(runInView(document, jun, 'group3')?.id).toBe('group2');
@@ -66,13 +66,13 @@ describe('groups', () => {
   });
 });
 
-describe('the runs of a room', () => {
-  test('are changed one at a time', () => {
+describe('the list of runs', () => {
+  test('updates only the given run', () => {
     const runs = changeRun([run('one', true), run('two', true)], 'two', { paused: true });
     expect(runs.map((entry) => entry.paused)).toEqual([false, true]);
   });
 
-  test('forget the oldest that has stopped, and keep those that are on', () => {
+  test('evicts the oldest stopped run and keeps active ones', () => {
     const many = Array.from({ length: runsMax }, (_, i) => run(`run${i}`, i === 0));
     const runs = withRun(many, run('new', true));
     expect(runs).toHaveLength(runsMax);

@@ -8,27 +8,36 @@ import { QuestionSchema } from './question.js';
 import { RunIdSchema } from './run-id.js';
 import { HiddenWordSchema, hiddenWordsMax, WordsSchema } from './words.js';
 
-/** The slowest pace: one lab millisecond takes a second. */
+/** The slowest speed, at which one millisecond of cluster time takes a second. */
 export const paceMin = speedMin;
-/** Faults of one run at a time: each pair of nine voters in both directions, and some to spare. */
+/**
+ * Maximum number of active faults in a run: enough for both directions between every pair of nine voters,
+ * with some to spare.
+ */
 export const faultsMax = 128;
-/** Voters of one run; where a broadcast reaches more tabs, they take part without a vote. */
+/** Maximum number of voters in a run. In a broadcast protocol, additional tabs take part without a vote. */
 export const votersMax = 9;
-/** Nodes that have a server of one run: its voters, and whoever was to become one. */
+/** Maximum number of nodes that have had a server in one run, counting voters and prospective voters. */
 const serversMax = 64;
-/** Runs remembered, more than there can be groups at one time; the oldest that has stopped goes first. */
+/**
+ * Maximum number of runs in the document; it exceeds the number of concurrent groups. The oldest stopped run
+ * is evicted first.
+ */
 export const runsMax = 16;
 
-/** What a story has a run stand still for: a question to everybody, or a word from each side. */
+/**
+ * The reasons why a scenario can pause a run: to ask a poll, or to collect a command from each side of a
+ * partition.
+ */
 export const pauseReasons = ['question', 'words'] as const;
 
 export const PaceSchema = v.pipe(v.number(), v.minValue(paceMin), v.maxValue(1));
 export const FaultEntrySchema = v.object({ id: v.pipe(v.string(), v.maxLength(64)), fault: faultSchema });
 
 const indexSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-/** The nodes that have a server of a run. */
+/** The list of nodes that have a server in a run. */
 export const ServersSchema = v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(serversMax));
-/** A node that lies, and one way in which it does, once everybody may know; `ended`: it did, and does not any more. */
+/** One publicly revealed Byzantine strategy of a node. `ended` is true if the node has stopped using it. */
 export const RevealedSchema = v.object({
   node: NodeIdSchema,
   strategy: v.picklist(strategies),
@@ -37,29 +46,35 @@ export const RevealedSchema = v.object({
 export const RunEntrySchema = v.object({
   id: RunIdSchema,
   protocol: v.picklist(protocolNames),
-  /** The number of a group, in which its servers alone take part; null for a run of the whole room. */
+  /** The group number, or null for a run of the whole room. Only a group's servers take part in it. */
   group: v.optional(v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(999))), null),
-  /** The voters that the run began with. Only the protocol knows who votes now. */
+  /** The run's initial voters. Only the protocol knows the current ones. */
   voters: v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(votersMax)),
-  /** The nodes that have a server of this run: its first voters, and all that were to become voters since. */
+  /**
+   * The nodes that have a server in this run: the initial voters and every node added as a prospective voter.
+   */
   servers: ServersSchema,
   /** Those of `servers` that have lost their vote, or never obtained it. Other servers ignore their messages. */
   retired: v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(serversMax)), []),
-  /** Whether everybody else who takes part has a server, too, without a vote. */
+  /** True if all other participants also run a server, without a vote. */
   observers: v.optional(v.boolean(), false),
   /**
-   * UNSAFE: the run that this one goes on from, with what one node kept of it, when its majority had gone for good: up to
-   * `lastIndex`, of which `committedIndex` is certain. Null for one that begins with nothing.
+   * Set if this run was created by an unsafe recovery after `run` lost its majority. It starts from `node`'s
+   * log up to `lastIndex`, which is known to be committed up to `committedIndex`. Null if the run started
+   * empty.
    */
   salvaged: v.nullable(
     v.object({ run: RunIdSchema, node: NodeIdSchema, lastIndex: indexSchema, committedIndex: indexSchema }),
   ),
-  /** As the protocol's `parseOptions` answered at the host. */
+  /** The protocol's options, as returned by its `parseOptions` on the host. */
   options: v.unknown(),
   running: v.boolean(),
   pace: PaceSchema,
   paused: v.boolean(),
-  /** The milestone at which the lab pauses, as `Until` has it; `serial` tells one such wish from the next. Null where it just runs. */
+  /**
+   * The milestone at which the run will pause (see `Until`), or null for none. `serial` distinguishes
+   * consecutive requests.
+   */
   until: v.optional(
     v.nullable(
       v.object({
@@ -70,54 +85,70 @@ export const RunEntrySchema = v.object({
     ),
     null,
   ),
-  /** The milestone at which it has paused, or what a story has paused it for; null where somebody has just paused it, and where it runs. */
+  /**
+   * The milestone or scenario reason for which the run is paused. Null if it is running or was paused
+   * manually.
+   */
   stoppedAt: v.optional(v.nullable(v.picklist([...milestones, ...pauseReasons])), null),
   faults: v.pipe(v.array(FaultEntrySchema), v.maxLength(faultsMax)),
-  /** How each liar that has been revealed lies, until the run ends; who lies in secret stands in no document. */
+  /**
+   * The Byzantine strategies that have been revealed in this run. Secret ones never appear in the document.
+   */
   revealed: v.optional(v.pipe(v.array(RevealedSchema), v.maxLength(serversMax * strategies.length)), []),
 });
 
-/** Rights that the host gives everybody else: none, to crash and restart their own node, or all that a lesson takes. */
+/**
+ * The permission levels for students: nothing, crashing and restarting their own node, or all the controls of
+ * a lesson.
+ */
 export const studentRights = ['nothing', 'own-node', 'everything'] as const;
 
-/** Names that host and co-hosts have given to tabs: one for each tab of a full room. */
+/** Maximum number of tabs that the host and co-hosts can rename: one for each tab in a full room. */
 export const namesMax = 128;
-/** Tabs that may not come back. */
+/** Maximum number of tabs that can be removed from a room. */
 export const removedMax = 128;
-/** Keys whose changes are counted: the host's, its co-hosts', and those of some who were co-hosts. */
+/** Maximum number of signers whose changes are counted: the host, the co-hosts and some former co-hosts. */
 export const signersMax = 16;
 
-/** The room document: one versioned value that the whole room agrees on, told by its host and co-hosts, on every tab's disk. */
+/**
+ * The room document: a versioned value that the whole room agrees on. The host and co-hosts sign it, and
+ * every tab stores it on disk.
+ */
 export const RoomDocumentSchema = v.object({
   code: RoomCodeSchema,
   host: NodeIdSchema,
   version: v.pipe(CounterSchema, v.minValue(1)),
-  /** When its signer made this version; tells two versions of one number apart after the signer lost its newest. */
+  /**
+   * When the signer created this version. It breaks the tie if a signer lost its newest version and reused
+   * the number.
+   */
   changedAtMs: CounterSchema,
-  /** How many changes of each signer this version holds: what tells a signer that its own got lost. */
+  /**
+   * How many changes from each signer this version includes. A signer uses its count to detect lost changes.
+   */
   changes: v.pipe(v.array(v.object({ by: NodeIdSchema, count: CounterSchema })), v.maxLength(signersMax)),
   students: v.picklist(studentRights),
   names: v.pipe(v.array(v.object({ node: NodeIdSchema, name: NameSchema })), v.maxLength(namesMax)),
   removed: v.pipe(v.array(NodeIdSchema), v.maxLength(removedMax)),
-  /** The host has ended the room, for good. */
+  /** True if the host has ended the room permanently. */
   ended: v.boolean(),
-  /** The pace of runs to come. */
+  /** The speed at which future runs start. */
   pace: PaceSchema,
   runs: v.pipe(v.array(RunEntrySchema), v.maxLength(runsMax)),
-  /** False: all tabs do without the signaling server. Documents of older pages do not say. */
+  /** False if all tabs must run without the signaling server. Documents from older versions omit it. */
   introductions: v.optional(v.boolean(), true),
-  /** What everybody is asked; null: nothing. */
+  /** The current poll, or null if there is none. */
   question: v.optional(v.nullable(QuestionSchema), null),
-  /** Null: each tab has its own language's. */
+  /** The preset values. If null, each tab uses the defaults for its language. */
   words: v.optional(v.nullable(WordsSchema), null),
-  /** Words that no screen may show. */
+  /** Words that are redacted on every screen. */
   hiddenWords: v.optional(v.pipe(v.array(HiddenWordSchema), v.maxLength(hiddenWordsMax)), []),
 });
 
 export type RoomDocument = v.InferOutput<typeof RoomDocumentSchema>;
 export type RunEntry = v.InferOutput<typeof RunEntrySchema>;
 
-/** A room that has just been opened by `host`. */
+/** Creates the initial document of a room that `host` has just opened. */
 export function createDocument(
   code: string,
   host: NodeId,
@@ -143,7 +174,7 @@ export function createDocument(
   };
 }
 
-/** What the document has all tabs show of the room, and what holds before one has come. */
+/** Returns the `RoomInfo` fields that come from the document, with defaults if it has not arrived yet. */
 export function agreedOn(
   document: RoomDocument | null,
 ): Pick<RoomInfo, 'students' | 'words' | 'hiddenWords' | 'version' | 'introductions' | 'lastProtocol'> {
@@ -157,25 +188,25 @@ export function agreedOn(
   };
 }
 
-/** How many changes of `signer` a version holds. */
+/** Returns how many of `signer`'s changes the document includes. */
 export function changesBy(document: RoomDocument, signer: NodeId): number {
   return document.changes.find(({ by }) => by === signer)?.count ?? 0;
 }
 
-/** The runs that are on: one of the whole room, or groups in the order of their numbers. */
+/** Returns the active runs: either one run of the whole room, or the groups ordered by number. */
 export function runsOn(document: RoomDocument | null): RunEntry[] {
   const running = document?.runs.filter((run) => run.running) ?? [];
   return running.sort((a, b) => (a.group ?? 0) - (b.group ?? 0));
 }
 
-/** The run with this id, while it is on. */
+/** Returns the run with this id, or null if it is not active. */
 export function runOn(document: RoomDocument | null, id: RunId | null): RunEntry | null {
   return document?.runs.find((run) => run.running && run.id === id) ?? null;
 }
 
 /**
- * The run that `node` takes part in: its group, or the newest of the whole room, in which everybody takes part, with a vote or
- * without. Null for a node that is in no group, which watches.
+ * Returns the active run that `node` takes part in: its group, or the newest room-wide run, which includes
+ * voters and non-voters. Returns null if the node is in no group.
  */
 export function runOf(document: RoomDocument | null, node: NodeId): RunEntry | null {
   return document?.runs.findLast((run) => run.running && takesPart(run, node)) ?? null;
@@ -192,7 +223,10 @@ export function takesPart({ group, servers }: Pick<RunEntry, 'group' | 'servers'
   return group === null || servers.includes(node);
 }
 
-/** The run that a tab looks at: the one that it has picked while that is on, else its own, else the first. */
+/**
+ * Returns the run that a tab is viewing: the selected run if it is active, otherwise the tab's own run,
+ * otherwise the first.
+ */
 export function runInView(
   document: RoomDocument | null,
   node: NodeId,
@@ -201,7 +235,7 @@ export function runInView(
   return runOn(document, picked) ?? runOf(document, node) ?? runsOn(document)[0] ?? null;
 }
 
-/** Replaces one run, and forgets the oldest stopped ones beyond what is remembered. */
+/** Adds or replaces a run, evicting the oldest stopped runs beyond the limit. */
 export function withRun(runs: readonly RunEntry[], entry: RunEntry): RunEntry[] {
   const replaced = runs.some((run) => run.id === entry.id)
     ? runs.map((run) => (run.id === entry.id ? entry : run))

@@ -6,8 +6,8 @@ import { changeRun, type RoomDocument, type RunEntry, runsOn, withRun } from './
 type Runs = RoomDocument['runs'];
 
 /**
- * The runs once these groups have begun, all in one version. A group keeps its number unless another has it by now. Throws
- * `QuorateError` where a run of the whole room is on, or one of their nodes takes part in another group already.
+ * Returns the runs after starting all these groups in one version. A group keeps its number unless it is
+ * already taken. Throws a `QuorateError` if a room-wide run is active or a node is already in another group.
  */
 export function splitAfter(document: RoomDocument, groups: readonly RunEntry[]): Runs {
   let { runs } = document;
@@ -16,13 +16,16 @@ export function splitAfter(document: RoomDocument, groups: readonly RunEntry[]):
     refuseSecond(on.filter((run) => run.group === null));
     refuseMembers(on, [...group.servers, ...group.voters]);
     if (on.length >= groupsMax)
-      throw new QuorateError('too-large', `At most ${groupsMax} groups at one time.`);
+      throw new QuorateError('too-large', `At most ${groupsMax} groups can run at a time.`);
     runs = withRun(runs, { ...group, group: numberFor(group.group, on) });
   }
   return runs;
 }
 
-/** The runs once those of these groups that are still on have stopped. Throws `QuorateError` where none is. */
+/**
+ * Returns the runs after stopping those of the given groups that are still active. Throws a `QuorateError` if
+ * none is.
+ */
 export function stoppedAfter({ runs }: RoomDocument, ids: readonly RunId[]): Runs {
   const isMeant = ({ id, running, group }: RunEntry): boolean =>
     running && group !== null && ids.includes(id);
@@ -30,14 +33,14 @@ export function stoppedAfter({ runs }: RoomDocument, ids: readonly RunId[]): Run
   return runs.map((run) => (isMeant(run) ? { ...run, running: false } : run));
 }
 
-/** The runs once these nodes, which voted in this group and do not any more, have left it: they may join another. */
+/** Returns the runs after these former voters have left the group, which frees them to join another. */
 export function leftAfter({ runs }: RoomDocument, group: RunEntry, nodes: readonly NodeId[]): Runs {
   const servers = group.servers.filter((node) => !nodes.includes(node));
-  if (servers.length === 0) throw new QuorateError('bad-voters', 'Somebody has to stay in the group.');
+  if (servers.length === 0) throw new QuorateError('bad-voters', 'A group must keep at least one member.');
   return changeRun(runs, group.id, { servers });
 }
 
-/** Throws `QuorateError` where one of these nodes takes part in another group than `group`. */
+/** Throws a `QuorateError` if any of these nodes belongs to a group other than `group`. */
 export function refuseStrangers(document: RoomDocument, group: RunEntry, nodes: readonly NodeId[]): void {
   const others = runsOn(document).filter(({ id }) => id !== group.id);
   refuseMembers(others, nodes);
@@ -49,18 +52,18 @@ function refuseMembers(on: readonly RunEntry[], nodes: readonly NodeId[]): void 
     if (member === undefined) continue;
     throw new QuorateError(
       'in-another-group',
-      `${member} takes part in group ${group} already: a node is in one group at a time.`,
+      `${member} is already in group ${group}; a node can be in only one group at a time.`,
     );
   }
 }
 
-/** Throws `QuorateError` where one of these runs is on already. */
+/** Throws an `already-running` `QuorateError` unless the list of active runs is empty. */
 export function refuseSecond([run]: readonly RunEntry[]): void {
   if (run === undefined) return;
-  throw new QuorateError('already-running', `${run.protocol} runs already. Stop it first: quorate.stop().`);
+  throw new QuorateError('already-running', `${run.protocol} is already running. Stop it first: quorate.stop().`);
 }
 
-/** The number that a group wishes for, or the next that is free. */
+/** Returns a group's preferred number, or the next free one. */
 function numberFor(wished: number | null, on: readonly RunEntry[]): number {
   const taken = new Set(on.map(({ group }) => group));
   let number = wished ?? 1;

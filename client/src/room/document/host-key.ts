@@ -1,15 +1,24 @@
 import type { NodeId } from '@quorate/shared/core';
 
-/** 80 bits of a hash of the host's key: too many to find another key for, few enough for a QR code. */
+/**
+ * The host key's length in base32 characters. 80 bits are too many to find a matching key, and few enough for
+ * a QR code.
+ */
 const hostKeyLength = 16;
 const hostKeyPattern = /^[a-z2-7]{16,26}$/;
 
-/** The host's key as link and QR code carry it: the beginning of its node id, which is a hash of its public key. */
+/**
+ * Returns the host key used in invite links and QR codes: a prefix of the host's node id, which is a hash of
+ * its public key.
+ */
 export function hostKeyOf(host: NodeId): string {
   return host.slice(0, hostKeyLength);
 }
 
-/** Whether this can be what `hostKeyOf` answers, or more of it. A shorter one would be a key that many fit. */
+/**
+ * Returns true if the text is a node id prefix at least as long as a host key. Too many keys would match a
+ * shorter one.
+ */
 export function isHostKey(text: string): boolean {
   return hostKeyPattern.test(text);
 }

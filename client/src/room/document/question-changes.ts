@@ -5,7 +5,10 @@ import { type Asked, type Outcome, type Question, questionPhases, takesAnswers }
 
 type Fields = Pick<RoomDocument, 'question' | 'runs'>;
 
-/** The room once `by` has asked everybody something: the run that it is about stands still. Another question that was there is over. */
+/**
+ * Returns the document fields after `by` opens a poll. The poll replaces any previous one and pauses the run
+ * that it is about.
+ */
 export function askedAfter(document: RoomDocument, asked: Asked, by: NodeId): Fields {
   const question: Question = {
     ...asked,
@@ -16,11 +19,14 @@ export function askedAfter(document: RoomDocument, asked: Asked, by: NodeId): Fi
   };
   if (asked.run === null) return { question, runs: document.runs };
   if (runOn(document, asked.run) === null)
-    throw new QuorateError('not-running', 'The run that the question is about has been stopped.');
+    throw new QuorateError('not-running', 'The run that the poll is about has been stopped.');
   return { question, runs: changeRun(document.runs, asked.run, { paused: true, until: null }) };
 }
 
-/** The room once its question is a step further, which it never goes back. When no more answers are taken, the run goes on. */
+/**
+ * Returns the document fields after moving the poll to a later phase; it never moves back. The run resumes
+ * when the poll stops accepting answers.
+ */
 export function nextPhaseAfter(
   document: RoomDocument,
   serial: number,
@@ -29,7 +35,7 @@ export function nextPhaseAfter(
 ): Fields {
   const question = standing(document, serial);
   if (questionPhases.indexOf(phase) <= questionPhases.indexOf(question.phase))
-    throw new QuorateError('no-question', 'The question is as far as that already.');
+    throw new QuorateError('no-question', 'The poll has already reached that phase.');
   const isOver = !takesAnswers({ ...question, phase });
   const goesOn = isOver && takesAnswers(question) && question.run !== null;
   return {
@@ -40,7 +46,7 @@ export function nextPhaseAfter(
   };
 }
 
-/** Returns the question with corrected counts in its revealed result. */
+/** Returns the poll with corrected counts in its revealed result. */
 export function recountedAfter(
   document: RoomDocument,
   serial: number,
@@ -50,13 +56,16 @@ export function recountedAfter(
   return { question: { ...question, outcome: question.outcome && { ...question.outcome, first, last } } };
 }
 
-/** The room without its question. What stood still for it goes on standing still. */
+/** Returns the document fields after removing the poll. A run that was paused for it stays paused. */
 export function withdrawnAfter(document: RoomDocument, serial: number): Partial<Fields> {
   standing(document, serial);
   return { question: null };
 }
 
-/** The question that is left: one about a run is over with it, or nobody could do anything to the next. */
+/**
+ * Returns the poll, or null if the run that it is about has ended. A leftover poll would block students from
+ * acting on the next run.
+ */
 export function questionAfter({ question, runs }: Fields): Question | null {
   const run = question?.run ?? null;
   return run === null || runs.some(({ id, running }) => id === run && running) ? question : null;
@@ -64,5 +73,5 @@ export function questionAfter({ question, runs }: Fields): Question | null {
 
 function standing({ question }: RoomDocument, serial: number): Question {
   if (question?.serial === serial) return question;
-  throw new QuorateError('no-question', 'That question is over.');
+  throw new QuorateError('no-question', 'That poll has ended.');
 }

@@ -3,33 +3,39 @@ import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { RunIdSchema } from './run-id.js';
 
-/** The steps of a question: people answer; they talk, and may change their answers; the lab goes on; what happened has answered it. */
+/**
+ * The phases of a poll, in order: answering, discussion (answers may change), closed (the run resumes), and
+ * outcome revealed.
+ */
 export const questionPhases = ['open', 'talk', 'closed', 'told'] as const;
 
 const choicesMax = 10;
 const text = (lengthMax: number) => v.pipe(v.string(), v.maxLength(lengthMax));
 const ChoiceSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(choicesMax - 1));
-/** How many people have chosen each. */
+/** The number of answers for each choice. */
 const CountsSchema = v.pipe(v.array(CounterSchema), v.maxLength(choicesMax));
 
-/** A question to everybody in the room. What its topic asks, and how that is put, only the screens know. */
+/** The content of a poll. The UI turns `topic` into the wording of the question. */
 const asked = {
-  /** The run that stands still until the answers are in; null for a question that is about none. */
+  /** The run that is paused while answers are collected, or null if the poll is not about a run. */
   run: v.nullable(RunIdSchema),
   topic: text(32),
-  /** Nodes and words that its sentence speaks of. */
+  /** The nodes and values that the question's text refers to. */
   about: v.pipe(v.array(text(200)), v.maxLength(4)),
-  /** Nodes, words, or names of answers that the topic has. */
+  /** The choices: node ids, values, or the names of the topic's predefined answers. */
   choices: v.pipe(v.array(text(80)), v.minLength(2), v.maxLength(choicesMax)),
-  /** What one has to know of the nodes: the same for everybody, at the moment of the question. */
+  /** The state of each node when the poll opened. Every participant sees the same values. */
   facts: v.pipe(
     v.array(
       v.object({
         node: NodeIdSchema,
         isUp: v.boolean(),
-        /** What is left of its patience, as a share of the longest; null where it has none. */
+        /**
+         * The node's remaining election timeout as a fraction of the longest timeout, or null if it has no
+         * election timer.
+         */
         patience: v.nullable(v.pipe(v.number(), v.minValue(0), v.maxValue(1))),
-        /** The last word that it lacks, of those that others have. */
+        /** The latest command that other nodes have and this node is missing. */
         lacks: v.nullable(text(64)),
       }),
     ),
@@ -40,9 +46,12 @@ export const AskedSchema = v.object(asked);
 export type Asked = v.InferOutput<typeof AskedSchema>;
 
 export const OutcomeSchema = v.object({
-  /** The choice that came true; null where what happened answers nothing: it was one's own question, or somebody has changed the story. */
+  /**
+   * The index of the correct choice. Null if there is none, because the question was a custom one or a user
+   * interfered with the run.
+   */
   right: v.nullable(ChoiceSchema),
-  /** Before people talked; null where they did not. */
+  /** The counts before the discussion phase, or null if there was no discussion. */
   first: v.nullable(CountsSchema),
   last: CountsSchema,
 });
@@ -50,21 +59,21 @@ export type Outcome = v.InferOutput<typeof OutcomeSchema>;
 
 export const QuestionSchema = v.object({
   ...asked,
-  /** Tells one question from the next. */
+  /** Distinguishes consecutive polls. */
   serial: CounterSchema,
-  /** Whose tab the answers go to, and no other. */
+  /** The tab that opened the poll. Answers are sent only to that tab. */
   by: NodeIdSchema,
   phase: v.picklist(questionPhases),
-  /** What is told of the answers, once all is over. */
+  /** The published result, or null until it is revealed. */
   outcome: v.nullable(OutcomeSchema),
 });
 export type Question = v.InferOutput<typeof QuestionSchema>;
 
-/** The change that answers a question: an answer is a place among its choices. */
+/** An answer to a poll: the poll's serial number and the index of the selected choice. */
 export const AnswerSchema = v.object({ serial: CounterSchema, choice: ChoiceSchema });
 export type Answer = v.InferOutput<typeof AnswerSchema>;
 
-/** Answers are taken, and can be changed. */
+/** Returns true if answers can still be submitted or changed. */
 export function takesAnswers({ phase }: Question): boolean {
   return phase === 'open' || phase === 'talk';
 }

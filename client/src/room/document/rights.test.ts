@@ -36,13 +36,13 @@ const notStudents: readonly ChangeKind[] = [
   'recant',
 ];
 
-describe('who may do what', () => {
-  test('goes by who one is', () => {
+describe('permissions', () => {
+  test('assigns the roles of host, co-host and student', () => {
     expect([host, ada, eve].map(({ node }) => roleOf(version, node))).toEqual(['host', 'co-host', 'student']);
     expect(roleOf(null, host.node)).toBe('student');
   });
 
-  test('the host may make every change, a co-host all but appointing, dismissing and ending', () => {
+  test('allows the host every change, and a co-host all except appoint, dismiss and end', () => {
     for (const kind of kinds) {
       expect(changeRefusal(version, host.node, { kind }), kind).toBeNull();
       expect(changeRefusal(version, ada.node, { kind }), kind).toBe(
@@ -51,7 +51,7 @@ describe('who may do what', () => {
     }
   });
 
-  test.each(['nothing', 'own-node'] as const)('students that may do %s change nothing', async (students) => {
+  test.each(['nothing', 'own-node'] as const)('denies all document changes to students with the %s permission', async (students) => {
     const permitted = await permit(students);
     for (const kind of kinds) expect(changeRefusal(permitted, eve.node, { kind }), kind).toBe('not-host');
     expect(labRefusal(permitted, eve.node)).toBe('not-host');
@@ -61,7 +61,7 @@ describe('who may do what', () => {
     expect(orderRefusal(permitted, ada.node, eve.node)).toBeNull();
   });
 
-  test('students that may do everything drive the lab, and nothing else', async () => {
+  test('lets students with full permissions control the cluster but not administer the room', async () => {
     const permitted = await permit('everything');
     for (const kind of kinds)
       expect(changeRefusal(permitted, eve.node, { kind }), kind).toBe(
@@ -70,7 +70,7 @@ describe('who may do what', () => {
     expect(orderRefusal(permitted, eve.node, ada.node)).toBeNull();
   });
 
-  test('that its own node lies anybody may say, and of no other', async () => {
+  test('lets a student reveal only their own node as Byzantine', async () => {
     const permitted = await permit('nothing');
     expect(changeRefusal(permitted, eve.node, { kind: 'reveal', node: eve.node })).toBeNull();
     expect(changeRefusal(permitted, eve.node, { kind: 'reveal', node: ada.node })).toBe('not-host');
@@ -80,12 +80,12 @@ describe('who may do what', () => {
     expect(changeRefusal(null, eve.node, { kind: 'reveal', node: eve.node })).toBe('not-host');
   });
 
-  test('whoever was removed may do nothing, though students may do everything', async () => {
+  test('denies control to a removed tab even when students have full permissions', async () => {
     const removed = await changed(await permit('everything'), host, { kind: 'remove', node: eve.node });
     expect(labRefusal(removed, eve.node)).toBe('not-host');
   });
 
-  test('before a document has come, a tab is its own and nobody else’s', () => {
+  test('lets a tab control only its own node before a document arrives', () => {
     expect(orderRefusal(null, eve.node, eve.node)).toBeNull();
     expect(orderRefusal(null, host.node, eve.node)).toBe('not-host');
     expect(changeRefusal(null, host.node, { kind: 'end' })).toBe('not-host');

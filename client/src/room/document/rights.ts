@@ -4,29 +4,29 @@ import type { QuorateErrorCode } from '../../api/types.js';
 import type { ChangeKind } from './changes.js';
 import type { RoomVersion } from './signed.js';
 
-/** A tab's role in its room; all but the host and its co-hosts are students, pages that watch included. */
+/** A tab's role in its room. Every tab other than the host and co-hosts is a student, including observers. */
 export type Role = 'host' | 'co-host' | 'student';
 
 /**
- * Each change, and whose it is to make. Students make the lab's only if they may do everything. The owner's are changes of a node: for
- * the one whose node it is, and for host and co-hosts.
+ * The permission that each kind of change requires. `control` changes are open to students only if they have
+ * full permissions. `owner` changes concern one node and are open to that node's tab, the host and co-hosts.
  */
-const whose: { readonly [Kind in ChangeKind]: 'host' | 'co-host' | 'lab' | 'owner' } = {
-  start: 'lab',
-  split: 'lab',
-  stop: 'lab',
-  stopGroups: 'lab',
-  addServers: 'lab',
-  retireServers: 'lab',
-  salvage: 'lab',
-  pause: 'lab',
-  reached: 'lab',
-  pace: 'lab',
-  groupPace: 'lab',
-  faults: 'lab',
+const whose: { readonly [Kind in ChangeKind]: 'host' | 'co-host' | 'control' | 'owner' } = {
+  start: 'control',
+  split: 'control',
+  stop: 'control',
+  stopGroups: 'control',
+  addServers: 'control',
+  retireServers: 'control',
+  salvage: 'control',
+  pause: 'control',
+  reached: 'control',
+  pace: 'control',
+  groupPace: 'control',
+  faults: 'control',
   reveal: 'owner',
   recant: 'owner',
-  introductions: 'lab',
+  introductions: 'control',
   ask: 'co-host',
   askOn: 'co-host',
   recount: 'co-host',
@@ -43,7 +43,7 @@ const whose: { readonly [Kind in ChangeKind]: 'host' | 'co-host' | 'lab' | 'owne
   end: 'host',
 };
 
-/** Why a node may not do something; null where it may. */
+/** The error code for a denied action, or null if the action is allowed. */
 type Refusal = QuorateErrorCode | null;
 
 export function roleOf(version: RoomVersion | null, node: NodeId): Role {
@@ -51,7 +51,10 @@ export function roleOf(version: RoomVersion | null, node: NodeId): Role {
   return version?.charter.coHosts.includes(node) === true ? 'co-host' : 'student';
 }
 
-/** Why `node` may not drive the lab: start, faults, pace, other tabs' crashes; null where it may. */
+/**
+ * Checks whether `node` may control the cluster (start runs, inject faults, set the speed, crash other
+ * nodes). Returns an error code, or null if it may.
+ */
 export function labRefusal(version: RoomVersion | null, node: NodeId): Refusal {
   if (version === null || isRemoved(version, node)) return 'not-host';
   return roleOf(version, node) !== 'student' || version.document.students === 'everything'
@@ -59,46 +62,49 @@ export function labRefusal(version: RoomVersion | null, node: NodeId): Refusal {
     : 'not-host';
 }
 
-/** The nodes that may drive the lab; null: all. */
+/** Returns the nodes that may control the cluster, or null if all nodes may. */
 export function driversOf({ document, charter }: RoomVersion): readonly NodeId[] | null {
   return document.students === 'everything' ? null : [document.host, ...charter.coHosts];
 }
 
-/** Why `node` may not make this change; null where it may. */
+/** Checks whether `node` may make this document change. Returns an error code, or null if it may. */
 export function changeRefusal(
   version: RoomVersion | null,
   node: NodeId,
   change: { readonly kind: ChangeKind; readonly node?: NodeId },
 ): Refusal {
   const needed = whose[change.kind];
-  if (needed === 'lab')
+  if (needed === 'control')
     return version !== null && change.kind !== 'reached' && isHeldBack(version, node)
       ? 'question-stands'
       : labRefusal(version, node);
   const role = roleOf(version, node);
-  // Anybody may say that their own node lies.
+  // Any tab may reveal that its own node is Byzantine.
   if (needed === 'owner' && change.node === node && version !== null && !isRemoved(version, node))
     return null;
   return role === 'host' || (role === 'co-host' && needed !== 'host') ? null : 'not-host';
 }
 
-/** Why `node` may not crash or restart the node `target`; null where it may. */
+/** Checks whether `node` may crash or restart `target`. Returns an error code, or null if it may. */
 export function orderRefusal(version: RoomVersion | null, node: NodeId, target: NodeId): Refusal {
-  // What everybody is asked about must not be changed by one of them.
+  // A student must not change the situation that a poll is about.
   if (version !== null && isHeldBack(version, node)) return 'question-stands';
   if (node !== target) return labRefusal(version, node);
-  // Before a room document has come, a tab is its own.
+  // Until a room document arrives, a tab controls its own node.
   if (version === null || roleOf(version, node) !== 'student') return null;
   return version.document.students === 'nothing' ? 'not-allowed' : null;
 }
 
-/** Why `node` may not make the node `target` lie, nor reveal it; null where it may. Of others, only host and co-hosts may. */
+/**
+ * Checks whether `node` may make `target` Byzantine or reveal it. Only the host and co-hosts may target other
+ * nodes. Returns an error code, or null if it may.
+ */
 export function lieRefusal(version: RoomVersion | null, node: NodeId, target: NodeId): Refusal {
   if (node === target) return orderRefusal(version, node, target);
   return roleOf(version, node) === 'student' || isRemoved(version, node) ? 'not-host' : null;
 }
 
-/** Something is asked, and what happens has yet to answer it: students wait. */
+/** Returns true if `node` is a student and must wait until the current poll's outcome is revealed. */
 function isHeldBack(version: RoomVersion, node: NodeId): boolean {
   const { question } = version.document;
   return question !== null && question.phase !== 'told' && roleOf(version, node) === 'student';

@@ -13,7 +13,7 @@ let ada: Signer;
 let jun: Signer;
 let eve: Signer;
 let first: RoomVersion;
-/** Ada and Jun are co-hosts. */
+/** A version in which Ada and Jun are co-hosts. */
 let base: RoomVersion;
 
 beforeAll(async () => {
@@ -29,7 +29,7 @@ type Tab = {
   readonly plane: SharedDocument;
   readonly refused: Refused[];
   readonly made: RoomVersion[];
-  /** What this tab has to tell the others. */
+  /** The versions that this tab has to broadcast. */
   readonly toTell: RoomVersion[];
 };
 
@@ -65,7 +65,7 @@ function change(on: Tab, what: Change, by = on.self): Promise<void> {
   return whenDone((done) => on.plane.change(what, by, done));
 }
 
-/** Tells a version, and waits until it has been looked at. */
+/** Offers a version to a tab and waits until it has been processed. */
 async function tell(to: Tab, from: string, version: RoomVersion): Promise<void> {
   to.plane.offer(from, version.signed);
   await new Promise<void>((done) => to.plane.settled(done));
@@ -73,8 +73,8 @@ async function tell(to: Tab, from: string, version: RoomVersion): Promise<void> 
 
 const slower: Change = { kind: 'pace', pace: 0.5 };
 
-describe('a tab', () => {
-  test('takes what is newer and signed, and passes over what it has', async () => {
+describe('receiving document versions', () => {
+  test('adopts a newer signed version and ignores duplicates', async () => {
     const student = tab(eve, null);
     await tell(student, 'p', first);
     await tell(student, 'p', first);
@@ -83,7 +83,7 @@ describe('a tab', () => {
     expect(student.refused).toEqual([]);
   });
 
-  test('tells its first version to those it greeted without one, though it came as news', async () => {
+  test('rebroadcasts its first version even if it arrived by room broadcast', async () => {
     const student = tab(eve, null);
     student.plane.offer('p', first.signed, false);
     await new Promise<void>((done) => student.plane.settled(done));
@@ -92,7 +92,7 @@ describe('a tab', () => {
     expect(student.toTell.map(({ digest }) => digest)).toEqual([first.digest]);
   });
 
-  test('refuses a forged one, says so to its sender and notes it', async () => {
+  test('rejects a forged version, notifies the sender and records the rejection', async () => {
     const student = tab(eve, base);
     const forged = { ...first.signed, body: (await changed(base, host, slower)).signed.body };
     student.plane.offer('bad', forged);
@@ -111,19 +111,19 @@ describe('a tab', () => {
     ]);
   });
 
-  test('refuses an older one from whoever has told it or a newer one before, and not from who was away', async () => {
+  test('rejects a replayed old version but tolerates one from a peer that was away', async () => {
     const student = tab(eve, first);
     await tell(student, 'p', base);
     await tell(student, 'away', first);
     await tell(student, 'p', first);
-    // It may have come by a longer way.
+    // The old version may have taken a longer route.
     expect(student.refused).toEqual([]);
     expect(student.plane.version?.digest).toBe(base.digest);
     nowMs += 5_000;
     await tell(student, 'p', first);
     expect(student.refused).toEqual([['p', 'older']]);
     expect(student.plane.version?.digest).toBe(base.digest);
-    // A version that it has told itself may come again for a moment; later it must have the newer one.
+    // A peer may repeat its own version briefly, but after that it must have the newer one.
     const late = tab(eve, base);
     await tell(late, 'p', first);
     await tell(late, 'p', first);
@@ -131,20 +131,20 @@ describe('a tab', () => {
     nowMs += 5_000;
     await tell(late, 'p', first);
     expect(late.refused).toEqual([['p', 'older']]);
-    // A tab that was frozen goes through what it had missed, one after the other.
+    // A tab that was frozen works through the versions that it missed, in order.
     const next = await changed(base, host, slower);
     const ahead = tab(eve, await changed(next, host, slower));
     nowMs += 60_000;
     await tell(ahead, 'thawed', base);
     await tell(ahead, 'thawed', next);
     expect(ahead.refused).toEqual([]);
-    // A new link is a new word.
+    // A new link resets what is known about the peer.
     student.plane.forget('p');
     await tell(student, 'p', first);
     expect(student.refused).toHaveLength(1);
   });
 
-  test('does not listen for a while to who has sent many forged ones', async () => {
+  test('temporarily ignores a peer that has sent many forged versions', async () => {
     const student = tab(eve, base);
     const newer = await changed(base, host, slower);
     for (let i = 0; i < 20; i += 1) {
@@ -158,7 +158,7 @@ describe('a tab', () => {
     expect(student.plane.version?.digest).toBe(newer.digest);
   });
 
-  test('looks at the last of many that come at once', async () => {
+  test('ends up with the latest of many versions that arrive at once', async () => {
     const student = tab(eve, null);
     let version = first;
     for (let i = 0; i < 10; i += 1) {
@@ -170,7 +170,7 @@ describe('a tab', () => {
     expect(student.plane.version?.document.version).toBe(11);
   });
 
-  test('that came by a link takes no other host’s room, and says that it was led astray until the true one comes', async () => {
+  test("rejects another host's room when the invite link names a host, and reports the mismatch until the right one arrives", async () => {
     const student = tab(jun, null, hostKeyOf(host.node));
     const false1 = made((done) => foundRoom(eve, { ...first.document, host: eve.node }, done));
     await tell(student, 'p', false1);
@@ -184,7 +184,7 @@ describe('a tab', () => {
     expect(student.plane.version?.digest).toBe(base.digest);
   });
 
-  test('that came by the code trusts the first host it meets, and no other after', async () => {
+  test('trusts the first host that it sees when joining by code and rejects any other', async () => {
     const student = tab(jun, null);
     await tell(student, 'p', first);
     await tell(
@@ -197,7 +197,7 @@ describe('a tab', () => {
   });
 });
 
-test('two versions that are checked at the same time leave the newer one', async () => {
+test('keeps the newer of two versions that are verified concurrently', async () => {
   const next = await changed(base, host, slower);
   const last = await changed(next, host, { kind: 'permit', students: 'nothing' });
   for (const [one, other] of [
@@ -212,8 +212,8 @@ test('two versions that are checked at the same time leave the newer one', async
   }
 });
 
-describe('whatever comes, in whatever order', () => {
-  test('every tab ends with the newest that is signed, and with nothing that is not', async () => {
+describe('arbitrary delivery order', () => {
+  test('always holds the newest validly signed version received and never an invalid one', async () => {
     const two = await changed(base, ada, slower);
     const good = [
       first,
@@ -247,7 +247,7 @@ describe('whatever comes, in whatever order', () => {
           const before = student.plane.version;
           const signed = all[at % all.length];
           if (signed === undefined) continue;
-          // Each speaks over a link of its own: whether a sender is listened to is not what this is about.
+          // Advance time so that the rate limit on bad versions does not affect this test.
           nowMs += 20_000;
           student.plane.offer(from, signed);
           await new Promise<void>((done) => student.plane.settled(done));
@@ -265,8 +265,8 @@ describe('whatever comes, in whatever order', () => {
   });
 });
 
-describe('a change', () => {
-  test('is signed by the host and by co-hosts, and by nobody else', async () => {
+describe('making a document change', () => {
+  test('lets only the host and co-hosts sign changes', async () => {
     const byHost = tab(host, base);
     await change(byHost, slower);
     expect(byHost.plane.version?.document).toMatchObject({ pace: 0.5, version: base.document.version + 1 });
@@ -276,7 +276,7 @@ describe('a change', () => {
     await expect(change(tab(host, null), slower)).rejects.toMatchObject({ code: 'not-host' });
   });
 
-  test('that a student asks for is made where students may do everything, and refused where not', async () => {
+  test("makes a student's requested change only if students have full permissions", async () => {
     const byHost = tab(host, base);
     await expect(change(byHost, slower, eve.node)).rejects.toMatchObject({ code: 'not-host' });
     await change(byHost, { kind: 'permit', students: 'everything' });
@@ -296,11 +296,11 @@ describe('a change', () => {
     { kind: 'appoint', node: 'x'.repeat(26) },
     { kind: 'dismiss', node: 'x'.repeat(26) },
     { kind: 'end' },
-  ] as const)('to $kind is the host’s alone', async (wanted) => {
+  ] as const)('restricts $kind to the host', async (wanted) => {
     await expect(change(tab(ada, base), wanted)).rejects.toMatchObject({ code: 'not-host' });
   });
 
-  test('follows those before it, though each waits for its signature', async () => {
+  test('applies queued changes in order while each waits for its signature', async () => {
     const byHost = tab(host, base);
     await Promise.all([
       change(byHost, slower),
@@ -314,26 +314,26 @@ describe('a change', () => {
     });
   });
 
-  test('that another one has overtaken is made again on top of it, at whoever lost', async () => {
+  test('reapplies a change that lost to a concurrent one', async () => {
     const byHost = tab(host, base);
     const byAda = tab(ada, base);
     await Promise.all([change(byHost, { kind: 'permit', students: 'nothing' }), change(byAda, slower)]);
     const [fromHost] = byHost.made;
     const [fromAda] = byAda.made;
-    if (fromHost === undefined || fromAda === undefined) throw new Error('nothing was made');
-    // The host's wins at both, and Ada makes hers again.
+    if (fromHost === undefined || fromAda === undefined) throw new Error('no version was signed');
+    // The host's version wins on both tabs, and Ada reapplies her change.
     await Promise.all([tell(byHost, ada.node, fromAda), tell(byAda, host.node, fromHost)]);
     expect(byHost.plane.version?.digest).toBe(fromHost.digest);
     await expect.poll(() => byAda.made.length).toBe(2);
     const again = byAda.made[1];
-    if (again === undefined) throw new Error('nothing was made again');
+    if (again === undefined) throw new Error('the change was not reapplied');
     await tell(byHost, ada.node, again);
     for (const { plane } of [byHost, byAda])
       expect(plane.version?.document).toMatchObject({ pace: 0.5, students: 'nothing' });
     expect(byHost.plane.version?.digest).toBe(byAda.plane.version?.digest);
   });
 
-  test('that began groups while others did begins them beside those, or is noted where they share a node', async () => {
+  test('merges concurrent group starts, or records a conflict if they share a node', async () => {
     const split = (id: string, ...members: Signer[]): Change => {
       const voters = members.map(({ node }) => node);
       return { kind: 'split', runs: [runEntry(id, voters, { group: 1 })] };
@@ -360,7 +360,7 @@ describe('a change', () => {
     expect(groupsOf(clash)).toEqual([['one', 1]]);
   });
 
-  test('that is being signed while another comes into force is made on top of that', async () => {
+  test('reapplies a change when another version arrives during signing', async () => {
     const held: (() => void)[] = [];
     const slow: Signer = {
       ...ada,
@@ -381,13 +381,13 @@ describe('a change', () => {
     });
   });
 
-  test('of who was co-host when it was asked for is not signed, whatever students may do', async () => {
+  test('does not sign for a dismissed co-host, even if students have full permissions', async () => {
     const open = await changed(base, host, { kind: 'permit', students: 'everything' });
     const dismissed = tab(ada, await changed(open, host, { kind: 'dismiss', node: ada.node }));
     await expect(change(dismissed, slower)).rejects.toMatchObject({ code: 'busy' });
   });
 
-  test('that can’t be made again is noted: nothing is lost without a word', async () => {
+  test('records a change that cannot be reapplied', async () => {
     const byAda = tab(ada, base);
     await change(byAda, slower);
     await tell(byAda, host.node, await changed(base, host, { kind: 'end' }));
@@ -398,14 +398,14 @@ describe('a change', () => {
     await expect.poll(() => dismissed.plane.refused).toMatchObject([{ kind: 'overtaken', from: host.node }]);
   });
 
-  test('of an earlier life of this page that the room does not hold is noted', async () => {
+  test('records a change from an earlier page load that the room has lost', async () => {
     const kept = await changed(base, ada, slower);
     const byAda = tab(ada, kept);
     await tell(byAda, host.node, await changed(base, host, { kind: 'permit', students: 'nothing' }));
     expect(byAda.plane.refused).toMatchObject([{ kind: 'lost', from: host.node }]);
   });
 
-  test('of three at once, told in any order, leaves all with one version that holds all of them', async () => {
+  test('converges on one version with all three concurrent changes, in any delivery order', async () => {
     const pairs = [
       [0, 1],
       [0, 2],
@@ -425,7 +425,7 @@ describe('a change', () => {
           const digests = new Set(tabs.map(({ plane }) => plane.version?.digest));
           return digests.size === 1 && tabs[0]?.plane.version?.document.names.length === 3;
         };
-        // Each round tells everybody what the others have; what has to be made again is signed meanwhile.
+        // Each round exchanges all current versions. Lost changes are reapplied between rounds.
         await expect
           .poll(
             async () => {

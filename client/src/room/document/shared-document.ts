@@ -21,58 +21,75 @@ import {
   verifyVersion,
 } from './signed.js';
 
-/** This tab's changes that are remembered, to make them again if others' overtake them. */
+/**
+ * Maximum number of this tab's own changes that are remembered so that they can be reapplied after a
+ * conflict.
+ */
 const ownChangesMax = 64;
-/** Refused versions and changes that are remembered. */
+/** Maximum number of rejected versions and changes that are remembered. */
 const refusedMax = 32;
 /** Maximum number of queued changes per requesting tab. */
 const waitingMax = 64;
 /** Rate limit for the changes that any student may request. Each one is broadcast, and can overtake a co-host's concurrent change. */
 const ownNodeChangeLimits = { messagesMax: 32, messagesPerSecond: 1 } as const;
-/** Others' versions may come while one's own is being signed; then it is made again on top of theirs. */
+/**
+ * Maximum number of attempts for a change. If another version arrives during signing, the change is reapplied
+ * on top of it.
+ */
 const triesMax = 16;
-/** After so long no copy of what was told before is under way any more, over however many links. Real ms. */
+/**
+ * After this many real ms, no copy of an older version can still be in flight, however many links it crosses.
+ */
 const spreadMs = 5_000;
-/** Tabs of which it is known what they have told; beyond, who has not told anything for the longest is forgotten. */
+/**
+ * Maximum number of peers whose newest version is tracked. The least recently active peer is evicted first.
+ */
 const tellersMax = 256;
 
 export type SharedDocumentOptions = {
   readonly code: string;
   readonly self: NodeId;
-  /** Null where the page only watches. */
+  /** Signs with this tab's key. Null if the page only observes. */
   readonly signer: Signer | null;
   readonly verify: Verify;
-  /** The beginning of the host's id, where the link has named it; null: the first version that comes is trusted. */
+  /**
+   * A prefix of the host's id from the invite link. If null, the host of the first version to arrive is
+   * trusted.
+   */
   readonly hostKey: string | null;
-  /** The version that this tab kept on its disk, verified. */
+  /** The verified version that this tab loaded from disk, if any. */
   readonly kept: RoomVersion | null;
-  /** A version has come into force; `mustTell`: it did not come to all alike. */
+  /** Called when a version takes effect. `mustBroadcast` is true if other tabs may not have received it. */
   readonly onVersion: (version: RoomVersion, mustTell: boolean) => void;
-  /** A version of `from` was refused. */
+  /** Called when a version sent by `from` is rejected. */
   readonly onRefused: (from: NodeId, code: Refused['kind'], message: string) => void;
-  /** Something else that the screen shows has changed. */
+  /** Called when other state that the UI shows has changed. */
   readonly onChange: () => void;
-  /** This machine's date, ms since 1970. */
+  /** Returns the local time in ms since the Unix epoch. */
   readonly dateMs: () => number;
 };
 
 type Offer = { readonly signed: SignedDocument; readonly mustTell: boolean };
 
-/** A peer's versions: one is being checked, and of those that follow meanwhile only the last one waits. */
+/**
+ * The state of one peer's incoming versions. One is verified at a time, and only the latest of those that
+ * arrive meanwhile is queued.
+ */
 type Incoming = {
   isChecking: boolean;
   waiting: Offer | null;
-  /** Called once nothing waits any more. */
+  /** Callbacks to run once no version is queued or being verified. */
   readonly onSettled: (() => void)[];
-  /** The newest that it has told over this link. */
+  /** The newest version that the peer has sent over this link. */
   told: RoomVersion | null;
 };
 
 type OwnChange = { readonly number: number; readonly change: Change };
 
 /**
- * The room document as this tab holds it: takes versions that are signed and newer, makes its own where this tab may, and sees
- * to it that what it has changed is never lost without a word. Signing and checking answer later; nothing waits for them.
+ * This tab's replica of the room document. It adopts newer signed versions, signs new ones if this tab is
+ * permitted to, and reapplies or reports any of its own changes that are lost. Signing and verification are
+ * asynchronous and block nothing else.
  */
 export class SharedDocument {
   readonly #options: SharedDocumentOptions;
@@ -81,22 +98,29 @@ export class SharedDocument {
     (a, b) => a.kind === b.kind && a.from === b.from && a.message === b.message,
   );
   readonly #incoming = new Map<NodeId, Incoming>();
-  /** Checking costs; who has sent so many bad versions is not listened to for a while. */
+  /**
+   * Rate-limits failed verifications, which are expensive. A peer that exceeds the limit is ignored for a
+   * while.
+   */
   readonly #failures = new PeerBudgets(refusalLimits);
-  /** The beginning of the id of the one host that is believed; null: the first one that is met. */
+  /** A prefix of the trusted host's id. If null, the first host seen is trusted. */
   readonly #hostKey: string | null;
   #version: RoomVersion | null;
   #inForceSinceMs: number;
   #own: readonly OwnChange[] = [];
   readonly #changing = new InOrder(waitingMax);
   readonly #ownNodeChanges = new PeerBudgets(ownNodeChangeLimits);
-  /** A version of another host came while this tab had none: the server, or the link, has led it astray. */
+  /**
+   * True if another host's version arrived while this tab had none, so the server or the invite link led to
+   * the wrong room.
+   */
   #isAstray = false;
 
   constructor(options: SharedDocumentOptions) {
     this.#options = options;
     const { self, kept, hostKey } = options;
-    // Who was removed may have been let in again since: only the same host's room can tell.
+    // A removed tab may have been readmitted since, so discard its version and wait for one from the same
+    // host.
     const isOut = kept?.document.removed.includes(self) === true;
     this.#version = isOut ? null : kept;
     this.#hostKey = isOut ? kept.document.host : hostKey;
@@ -111,12 +135,15 @@ export class SharedDocument {
     return this.#log.entries;
   }
 
-  /** The link named a host, and whoever the server led here knows only another one. */
+  /** True if the invite link named a host but the peers reached so far belong to another host's room. */
   get isAstray(): boolean {
     return this.#isAstray && this.#version === null;
   }
 
-  /** A tab tells its version. `mustTell`: it told this tab alone, which has to tell the others. */
+  /**
+   * Handles a version sent by a peer. `mustBroadcast` means that only this tab received it and must pass it
+   * on.
+   */
   offer(from: NodeId, signed: SignedDocument, mustTell = true): void {
     const incoming = this.#incoming.get(from) ?? {
       isChecking: false,
@@ -129,7 +156,7 @@ export class SharedDocument {
     if (!incoming.isChecking) this.#checkNext(from, incoming);
   }
 
-  /** Calls back once all versions that have come so far have been looked at, perhaps at once. */
+  /** Calls `done`, possibly synchronously, once every version received so far has been processed. */
   settled(done: () => void): void {
     const checking = [...this.#incoming.values()].filter(({ isChecking }) => isChecking);
     let left = checking.length;
@@ -149,14 +176,14 @@ export class SharedDocument {
     if (idle !== undefined) this.#incoming.delete(idle);
   }
 
-  /** The link to a peer has ended. */
+  /** Discards a peer's state after its link has ended. */
   forget(peer: NodeId): void {
     this.#incoming.delete(peer);
   }
 
   /**
-   * Makes a change in the name of `by`: this tab, or a student who has asked it. Answers with a refusal where they may not, where
-   * the change can't be made, and where this tab can't sign.
+   * Makes a change on behalf of `by`, which is this tab or a student who requested it. Calls `done` with an
+   * error if `by` lacks permission, the change does not apply, or this tab cannot sign.
    */
   change(change: Change, by: NodeId, done: Done): void {
     const isLimited =
@@ -172,7 +199,7 @@ export class SharedDocument {
         }
       });
     if (!this.#changing.add(make, by))
-      done(new QuorateError('busy', 'Too many changes of the room wait. Try again.'));
+      done(new QuorateError('busy', 'Too many room changes are queued. Try again.'));
   }
 
   #make(change: Change, by: NodeId, triesLeft: number, done: Done): void {
@@ -181,11 +208,11 @@ export class SharedDocument {
     if (base === null || signer === null) return done(notTheHost());
     const refusal = changeRefusal(base, by, change) ?? changeRefusal(base, self, change);
     if (refusal !== null) return done(notTheHost(refusal));
-    // While this change waited. Students who may do everything ask somebody who signs.
+    // This tab was dismissed while the change was queued. Even students with full permissions cannot sign.
     if (roleOf(base, self) === 'student')
-      return done(new QuorateError('busy', 'This tab is co-host no more. Try again.'));
+      return done(new QuorateError('busy', 'This tab is no longer a co-host. Try again.'));
     if (triesLeft === 0)
-      return done(new QuorateError('busy', 'Others change the room all the time. Try again.'));
+      return done(new QuorateError('busy', 'The change kept conflicting with other changes. Try again.'));
     const next = orRefusal(() => applyChange(base, change, self, dateMs()));
     if (next instanceof QuorateError) return done(next);
     const { document, coHosts } = next;
@@ -195,7 +222,7 @@ export class SharedDocument {
       if (this.#version !== base) return this.#make(change, by, triesLeft - 1, done);
       if (compareVersions(version, base) <= 0)
         return done(
-          new QuorateError('not-allowed', 'This co-host has no versions left: the host appoints another.'),
+          new QuorateError('not-allowed', 'This co-host has run out of version numbers. The host must appoint another.'),
         );
       this.#own = [...this.#own, { number: changesBy(document, self), change }].slice(-ownChangesMax);
       this.#adopt(version, true, true);
@@ -216,7 +243,7 @@ export class SharedDocument {
     if (version === null) return checked();
     const current = this.#version;
     if (current !== null && isSameVersion(version, current)) {
-      // All who tell the same version share one copy of it here.
+      // Peers that send the same version share one copy of it.
       incoming.told = current;
       return checked();
     }
@@ -227,23 +254,26 @@ export class SharedDocument {
     verifyVersion(version, this.#options.verify, (holds) => {
       if (holds) {
         incoming.told = version;
-        // Another may have come into force meanwhile.
-        // The first one is told on in any case: this tab has greeted others without it.
+        // Another version may have been adopted meanwhile. Always broadcast the first one, because this tab's
+        // hello messages did not include it.
         if (this.#version === null || compareVersions(version, this.#version) > 0)
           this.#adopt(version, mustTell || this.#version === null, false);
-      } else this.#refuse(from, 'forged', 'a room document whose signature does not hold');
+      } else this.#refuse(from, 'forged', 'a room document with an invalid signature');
       checked();
     });
   }
 
-  /** Reads a version and checks what needs no signature; null where it was refused. */
+  /**
+   * Decodes a version and runs the checks that need no signature verification. Returns null if it is
+   * rejected.
+   */
   #read(from: NodeId, signed: SignedDocument): RoomVersion | null {
     let version: RoomVersion;
     try {
       version = readVersion(signed, this.#options.code);
     } catch (error) {
       if (!(error instanceof ForgedError)) throw error;
-      this.#refuse(from, 'forged', `a room document that nobody here believes: ${error.message}`);
+      this.#refuse(from, 'forged', `an invalid room document: ${error.message}`);
       return null;
     }
     const { host } = version.document;
@@ -253,20 +283,21 @@ export class SharedDocument {
         : host === this.#version.document.host;
     if (isTrusted) return version;
     this.#isAstray ||= this.#version === null;
-    this.#refuse(from, 'other-host', `a room document of another host, ${host}`);
+    this.#refuse(from, 'other-host', `a room document from another host, ${host}`);
     return null;
   }
 
   /**
-   * A tab may tell an old version: it was away, or frozen, and learns better; or a copy came by a longer way. But an honest tab
-   * goes forward: once no copy can be under way any more, a version that it has told before, or an older one, is replayed.
+   * Handles an outdated version. That can be harmless: the peer was away or frozen, or the copy took a longer
+   * route. But a correct tab only moves forward, so once no copy can still be in flight, a version no newer
+   * than one that the peer already sent is a replay.
    */
   #takeOlder(from: NodeId, incoming: Incoming, version: RoomVersion, current: RoomVersion): void {
     const { told } = incoming;
     if (told === null || compareVersions(version, told) > 0) {
       incoming.told = version;
     } else if (this.#options.dateMs() - this.#inForceSinceMs >= spreadMs) {
-      const numbers = `version ${version.document.version}, where version ${current.document.version} stands`;
+      const numbers = `version ${version.document.version}, but the current version is ${current.document.version}`;
       this.#refuse(from, 'older', `an older room document: ${numbers}`);
     }
   }
@@ -279,7 +310,7 @@ export class SharedDocument {
     if (!isOwn) this.#makeAgain(before, version);
   }
 
-  /** Makes those of this tab's changes again that a version of others does not hold. */
+  /** Reapplies this tab's changes that are missing from a version signed by another tab. */
   #makeAgain(before: RoomVersion | null, version: RoomVersion): void {
     const { self } = this.#options;
     const held = changesBy(version.document, self);
@@ -311,7 +342,9 @@ export class SharedDocument {
   }
 }
 
-/** The very same bytes under the very same signatures: what has been verified once. */
+/**
+ * Returns true if both versions have identical bytes and signatures, so that one verification covers both.
+ */
 function isSameVersion(a: RoomVersion, b: RoomVersion): boolean {
   const one = a.signed;
   const other = b.signed;

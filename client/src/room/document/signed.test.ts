@@ -20,7 +20,7 @@ let host: Signer;
 let ada: Signer;
 let eve: Signer;
 let first: RoomVersion;
-/** Ada is co-host. */
+/** A version in which Ada is a co-host. */
 let appointed: RoomVersion;
 let byAda: RoomVersion;
 
@@ -31,7 +31,7 @@ beforeAll(async () => {
   byAda = await changed(appointed, ada, { kind: 'pace', pace: 0.5 });
 });
 
-/** Whether a tab of this room that sees it for the first time believes it. */
+/** Returns whether a tab of this room would accept the version on first receiving it. */
 async function isBelieved(signed: SignedDocument): Promise<boolean> {
   try {
     const version = readVersion(signed, code);
@@ -42,7 +42,7 @@ async function isBelieved(signed: SignedDocument): Promise<boolean> {
   }
 }
 
-/** Signs whatever it is given, past all that honest code would refuse to. */
+/** Signs an arbitrary document, bypassing the checks that correct code performs. */
 async function forge(
   base: RoomVersion,
   signer: Signer,
@@ -58,18 +58,19 @@ async function forge(
 }
 
 function digestIn({ signed }: RoomVersion): Uint8Array {
-  // The body is a map whose first entry is the charter's digest: fixmap, fixstr 7, "charter", bin8, 32.
+  // The body is a MessagePack map whose first entry is the charter's digest: fixmap, fixstr 7, "charter",
+  // bin8, 32.
   return signed.body.slice(1 + 8 + 2, 1 + 8 + 2 + 32);
 }
 
-describe('a signed version', () => {
-  test('of the host is believed, and of a co-host whom the host appointed', async () => {
+describe('version verification', () => {
+  test('accepts versions signed by the host or an appointed co-host', async () => {
     for (const version of [first, appointed, byAda]) expect(await isBelieved(version.signed)).toBe(true);
     expect(byAda.signer).toBe(ada.node);
     expect(byAda.document).toMatchObject({ host: host.node, pace: 0.5, version: 3 });
   });
 
-  test('with any bit changed is never believed', async () => {
+  test('rejects a version with any bit flipped', async () => {
     const fields = ['charter', 'charterSignature', 'body', 'key', 'signature'] as const;
     await fc.assert(
       fc.asyncProperty(fc.constantFrom(...fields), fc.nat(), fc.nat(7), async (field, at, bit) => {
@@ -82,7 +83,7 @@ describe('a signed version', () => {
     );
   });
 
-  test('put together from the parts of others is believed only where it is one of them', async () => {
+  test('rejects a mix of parts from several versions unless it equals one of them', async () => {
     const others = [first, appointed, byAda, await changed(byAda, host, { kind: 'dismiss', node: ada.node })];
     const part = fc.constantFrom(...others);
     const whole = new Set(others.map(({ digest, signer }) => `${digest} ${signer}`));
@@ -104,34 +105,34 @@ describe('a signed version', () => {
     );
   });
 
-  test('by somebody whom no charter names is not believed', async () => {
+  test('rejects a signer that is not in the charter', async () => {
     expect(await isBelieved(await forge(appointed, eve, {}))).toBe(false);
     expect(await isBelieved(await forge(appointed, ada, {}))).toBe(true);
-    // Appointed under a later charter, but not under this one.
+    // Ada was appointed in a later charter, not in this one.
     expect(await isBelieved(await forge(first, ada, {}))).toBe(false);
   });
 
-  test('whose charter somebody has made for themselves is another host’s', async () => {
+  test('treats a self-made charter as belonging to another host', async () => {
     const own = made((done) => foundRoom(eve, { ...first.document, host: eve.node }, done));
     expect(await isBelieved(own.signed)).toBe(true);
     expect(own.document.host).not.toBe(host.node);
-    // The same under the true host's name is none.
+    // The same charter is rejected if its document names the real host.
     expect(() => made((done) => foundRoom(eve, first.document, done))).toThrow(ForgedError);
   });
 
-  test('that ends the room is the host’s alone', async () => {
+  test('accepts a version that ends the room only from the host', async () => {
     expect(await isBelieved(await forge(appointed, ada, { ended: true }))).toBe(false);
     expect(await isBelieved(await forge(appointed, host, { ended: true }))).toBe(true);
   });
 
-  test('of another room, or one that removes the host, is not believed', async () => {
+  test('rejects a version from another room or one that removes the host', async () => {
     expect(() => readVersion(first.signed, 'amber-heron-11')).toThrow(/another room/);
     expect(await isBelieved(await forge(appointed, ada, { removed: [host.node] }))).toBe(false);
   });
 });
 
-describe('the order of versions', () => {
-  test('is total, whatever two were made at the same time', async () => {
+describe('compareVersions', () => {
+  test('defines a total order, including concurrent versions', async () => {
     const dismissed = await changed(byAda, host, { kind: 'dismiss', node: ada.node });
     const versions = [
       first,
@@ -155,17 +156,17 @@ describe('the order of versions', () => {
     );
   });
 
-  test('has what follows a version after it', () => {
+  test('ranks a version above its predecessor', () => {
     expect(compareVersions(appointed, first)).toBeGreaterThan(0);
     expect(compareVersions(byAda, appointed)).toBeGreaterThan(0);
   });
 
-  test('has the host’s before a co-host’s where both made one at the same time', async () => {
+  test("ranks the host's version above a co-host's concurrent one", async () => {
     const byHost = await changed(appointed, host, { kind: 'pace', pace: 0.1 });
     expect(compareVersions(byHost, byAda)).toBeGreaterThan(0);
   });
 
-  test('has a dismissal before all that the former co-host signs, however high its number', async () => {
+  test('ranks a dismissal above anything that the former co-host signs, whatever its number', async () => {
     const high = readVersion(await forge(byAda, ada, { version: counterMax }), code);
     const dismissed = await changed(byAda, host, { kind: 'dismiss', node: ada.node });
     expect(compareVersions(dismissed, high)).toBeGreaterThan(0);
@@ -173,14 +174,14 @@ describe('the order of versions', () => {
     expect(compareVersions(next, dismissed)).toBeGreaterThan(0);
   });
 
-  test('lets the host go on after a co-host has used up all numbers', async () => {
+  test('lets the host continue after a co-host has exhausted the version numbers', async () => {
     const last = readVersion(await forge(byAda, ada, { version: counterMax - 5 }), code);
     const byHost = await changed(last, host, { kind: 'pace', pace: 0.1 });
     expect(compareVersions(byHost, last)).toBeGreaterThan(0);
     expect(byHost.document.version).toBe(1);
   });
 
-  test('has the end of a room last, whatever else was signed meanwhile', async () => {
+  test('ranks the end of the room above every other version', async () => {
     const ended = await changed(appointed, host, { kind: 'end' });
     let other = byAda;
     for (let i = 0; i < 5; i += 1) other = await changed(other, ada, { kind: 'pace', pace: 0.5 });
@@ -189,7 +190,7 @@ describe('the order of versions', () => {
   });
 });
 
-test('a charter can be made by the host alone', async () => {
+test('rejects a charter that is not signed by the host', async () => {
   const next = { ...appointed.document, version: 3 };
   const bad = made((done) => signNext(ada, appointed, next, [ada.node, eve.node], done));
   expect(await isBelieved(bad.signed)).toBe(false);

@@ -12,7 +12,9 @@ import * as v from 'valibot';
 import { nodeIdOf } from '../../node/index.js';
 import { type RoomDocument, RoomDocumentSchema } from './document.js';
 
-/** Bytes with a buffer of their own: a view would keep the whole frame that they came in. */
+/**
+ * A schema for a byte array that copies its input, because a view would keep the whole incoming frame alive.
+ */
 const bytesUpTo = (bytesMax: number) =>
   v.pipe(
     v.instance(Uint8Array),
@@ -22,16 +24,17 @@ const bytesUpTo = (bytesMax: number) =>
 const bytesOf = (bytes: number) => v.pipe(bytesUpTo(bytes), v.minLength(bytes));
 
 /**
- * A version of the room document as tabs pass it on. Two statements stand in it: the **charter**, signed by the host's key,
- * says who the host is and whom it has made co-host; the **document**, signed by one of those, stands on that very charter.
- * The signatures are of the bytes that travel, so every tab checks what the signer wrote, not what it reads into it.
+ * A version of the room document as tabs exchange it. It contains two signed statements. The **charter**,
+ * signed by the host, names the host and the co-hosts. The **document**, signed by one of them, is bound to
+ * that exact charter. The signatures cover the transmitted bytes, so verification does not depend on how a
+ * tab decodes them.
  */
 export const SignedDocumentSchema = v.object({
   charter: bytesUpTo(4_096),
   charterSignature: bytesOf(64),
-  /** A document at all its bounds is about half of this. */
+  /** The encoded document. At all its limits, a document is about half this size. */
   body: bytesUpTo(1024 * 1024),
-  /** The key that has signed the document. */
+  /** The public key that signed the document. */
   key: bytesOf(32),
   signature: bytesOf(64),
 });
@@ -42,14 +45,14 @@ export const coHostsMax = 8;
 const CharterSchema = v.object({
   code: RoomCodeSchema,
   version: v.pipe(CounterSchema, v.minValue(1)),
-  /** The host's public key, on which everything that this tab believes of the room rests. */
+  /** The host's public key, which is the root of trust for the room. */
   key: bytesOf(32),
   coHosts: v.pipe(v.array(NodeIdSchema), v.maxLength(coHostsMax)),
 });
 export type Charter = v.InferOutput<typeof CharterSchema>;
 
 const BodySchema = v.object({
-  /** The charter's digest: no document can be moved onto another charter. */
+  /** The charter's digest, which prevents the document from being attached to another charter. */
   charter: bytesOf(32),
   document: RoomDocumentSchema,
 });
@@ -59,20 +62,20 @@ export type RoomVersion = {
   readonly charter: Charter;
   readonly document: RoomDocument;
   readonly signer: NodeId;
-  /** The digest of the document's bytes, as text. */
+  /** The digest of the document's bytes, as a string. */
   readonly digest: string;
 };
 
-/** The identity that signs for this tab. */
+/** The identity that this tab signs document versions with. */
 export type Signer = {
   readonly node: NodeId;
-  /** Ed25519, 32 bytes. */
+  /** The Ed25519 public key, 32 bytes. */
   readonly publicKey: Uint8Array<ArrayBuffer>;
-  /** Answers later, perhaps at once; null where the browser has failed to sign. */
+  /** Calls `done`, possibly synchronously, with the signature, or with null if the browser failed to sign. */
   sign(bytes: Uint8Array, done: (signature: Uint8Array | null) => void): void;
 };
 
-/** Says, later or at once, whether this key has signed these bytes. */
+/** Verifies a signature and calls `done`, possibly synchronously, with whether it is valid. */
 export type Verify = (
   publicKey: Uint8Array,
   bytes: Uint8Array,
@@ -82,18 +85,23 @@ export type Verify = (
 
 type Signed = (version: RoomVersion | null) => void;
 
-/** Why a version is not believed; the message says it to its sender. */
+/**
+ * Thrown when a document version fails validation. The message is sent back to the peer that sent the
+ * version.
+ */
 export class ForgedError extends Error {
   override readonly name = 'ForgedError';
 }
 
-/** Each kind of statement begins with a tag of its own, so that a signature of one kind can't pass for another. */
+/**
+ * Domain separation tags, which prevent a signature on one kind of statement from being used as another kind.
+ */
 const charterTag = new TextEncoder().encode('quorate room charter 1\n');
 const documentTag = new TextEncoder().encode('quorate room document 1\n');
 
 /**
- * Reads a version, and checks all that needs no signature: form, room, and that its signer may sign it. Throws `ForgedError`.
- * It proves nothing yet: `verifyVersion` does.
+ * Decodes a version and checks its format, its room and that its signer is authorised. Throws
+ * `InvalidVersionError`. It does not verify the signatures; call `verifyVersion` for that.
  */
 export function readVersion(signed: SignedDocument, code: string): RoomVersion {
   const charter = parsed(CharterSchema, signed.charter, 'charter');
@@ -101,18 +109,18 @@ export function readVersion(signed: SignedDocument, code: string): RoomVersion {
   const { document } = body;
   const signer = nodeIdOf(signed.key);
   const host = nodeIdOf(charter.key);
-  if (document.code !== code || charter.code !== code) throw new ForgedError('it is another room’s');
-  if (document.host !== host) throw new ForgedError('its charter is another host’s');
+  if (document.code !== code || charter.code !== code) throw new ForgedError('it belongs to another room');
+  if (document.host !== host) throw new ForgedError('its charter belongs to another host');
   if (!equalBytes(body.charter, digestOf(signed.charter)))
-    throw new ForgedError('it stands on another charter');
+    throw new ForgedError('it is bound to another charter');
   if (signer !== host && !charter.coHosts.includes(signer))
     throw new ForgedError('its signer is neither the host nor a co-host');
-  if (document.ended && signer !== host) throw new ForgedError('only the host ends a room');
+  if (document.ended && signer !== host) throw new ForgedError('only the host can end a room');
   if (document.removed.includes(host)) throw new ForgedError('it removes the host');
   return { signed, charter, document, signer, digest: digestOf(signed.body).join() };
 }
 
-/** Whether both signatures hold: the host's under the charter, the signer's under the document. */
+/** Verifies the host's signature on the charter and the signer's signature on the document. */
 export function verifyVersion(
   { signed, charter }: RoomVersion,
   verify: Verify,
@@ -124,15 +132,15 @@ export function verifyVersion(
   });
 }
 
-/** The first version of a room, by its host; null where it could not be signed. */
+/** Signs a room's first version as its host. Calls `done` with null if signing fails. */
 export function foundRoom(signer: Signer, document: RoomDocument, done: Signed): void {
   const charter = { code: document.code, version: 1, key: signer.publicKey, coHosts: [] };
   signAll(signer, charter, document, done);
 }
 
 /**
- * The next version after `base`, signed; null where it could not be. Other `coHosts` than before take a new charter, which only the
- * host signs.
+ * Signs the version that follows `base`, and calls `done` with null if signing fails. Changing `coHosts`
+ * requires a new charter, which only the host can sign.
  */
 export function signNext(
   signer: Signer,
@@ -144,7 +152,8 @@ export function signNext(
   const isSame =
     coHosts.length === base.charter.coHosts.length &&
     coHosts.every((id, i) => id === base.charter.coHosts[i]);
-  // A co-host can sign any version number. The host then starts the numbers again, under a new charter.
+  // A co-host can sign any version number. If numbers get too high, the host restarts them under a new
+  // charter.
   const mustRenumber = document.version > counterMax / 2 && signer.node === document.host;
   if (isSame && !mustRenumber) return signDocument(signer, base.signed, document, done);
   const version = nextCounter(base.charter.version);
@@ -153,9 +162,9 @@ export function signNext(
 }
 
 /**
- * A total order on the versions of one host: above 0 when `a` goes before `b` in force, 0 only for the very same version. The
- * end of a room is last; a newer charter beats whatever was signed under an older one; then the version's number counts; and
- * of two made at the same time the host's, then the one of the higher key.
+ * Orders the versions of one host. Returns a positive number if `a` takes precedence over `b`, and 0 only for
+ * identical versions. An ended room wins first, then the newer charter, then the higher version number.
+ * Between concurrent versions the host's wins, then that of the higher signer id.
  */
 export function compareVersions(a: RoomVersion, b: RoomVersion): number {
   return (
@@ -169,7 +178,7 @@ export function compareVersions(a: RoomVersion, b: RoomVersion): number {
   );
 }
 
-/** SHA-256, also where there is no WebCrypto. */
+/** Returns the SHA-256 digest of the bytes. Works without WebCrypto. */
 export function digestOf(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   return sha256(bytes).slice();
 }
@@ -213,7 +222,7 @@ function decoded(bytes: Uint8Array, what: string): unknown {
   try {
     return decodeValue(bytes);
   } catch (error) {
-    if (error instanceof WireError) throw new ForgedError(`its ${what} can’t be read: ${error.message}`);
+    if (error instanceof WireError) throw new ForgedError(`its ${what} cannot be decoded: ${error.message}`);
     throw error;
   }
 }

@@ -2,32 +2,32 @@ import { previewMax } from '@quorate/shared/trace';
 import { NameSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 
-/** Buttons that a phone has room for. */
+/** Maximum number of preset values: as many buttons as fit on a phone. */
 export const readyWordsMax = 6;
 
-/** Words that everybody can say by one press, the same for the whole room. */
+/** The preset values that anyone in the room can submit with one click. */
 export const WordsSchema = v.object({
-  /** What they are about, as a question say. */
+  /** What the values are about, for example a question. */
   about: NameSchema,
   ready: v.pipe(
-    v.array(NameSchema, 'is a list of words'),
-    v.minLength(1, 'is empty: give a word'),
-    v.maxLength(readyWordsMax, `has too many words: give at most ${readyWordsMax}`),
+    v.array(NameSchema, 'must be a list of words'),
+    v.minLength(1, 'is empty: add a word'),
+    v.maxLength(readyWordsMax, `has too many words: use at most ${readyWordsMax}`),
     v.readonly(),
   ),
-  /** Whether people may write words of their own beside them. */
-  typing: v.boolean('is true or false'),
+  /** Whether users may also type their own values. */
+  typing: v.boolean('must be true or false'),
 });
 
-/** Words hidden at a time: more than a class writes before its host forbids it to type. */
+/** Maximum number of redacted words. It is more than a class will type before the host disables free text. */
 export const hiddenWordsMax = 32;
 
-/** A word that no screen may show, as nodes tell it: the end of a long one is cut off. */
+/** A word to redact on every screen, in the form in which nodes report it, so long words are truncated. */
 export const HiddenWordSchema = v.pipe(
-  v.string('is no text'),
+  v.string('must be a string'),
   v.trim(),
   v.minLength(1, 'is empty'),
-  v.maxLength(previewMax, `is too long: its first ${previewMax - 1} characters and … do`),
-  // Whatever covers a mere sign would stand all over a screen.
-  v.regex(/[\p{L}\p{N}\p{So}]/u, 'has no letter, digit or emoji: it can stay as it is'),
+  v.maxLength(previewMax, `is too long: use its first ${previewMax - 1} characters followed by …`),
+  // Redacting a bare punctuation mark would affect text all over the screen.
+  v.regex(/[\p{L}\p{N}\p{So}]/u, 'has no letter, digit or emoji, so it does not need hiding'),
 );

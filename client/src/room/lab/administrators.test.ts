@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { virtualClass } from '../../solo/virtual-class.js';
 
-test('a node that asks past its page for other voters is heard by none, until its tab may do everything', async () => {
+test("ignores a student node's direct reconfiguration request until students have full permissions", async () => {
   const lesson = virtualClass(3, 1);
   const { host, tabs } = lesson;
   const student = lesson.tab(1);

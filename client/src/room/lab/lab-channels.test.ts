@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LabChannels } from './lab-channels.js';
 
-/** Two pages with a link between them; `ends` are the numbers under which each has opened an end, or tried to. */
+/** Creates two linked pages. `ends` lists the channel ids that each page has opened or tried to open. */
 function pages() {
   const ends: { readonly a: number[]; readonly b: number[] } = { a: [], b: [] };
   const told: number[] = [];
@@ -37,7 +37,7 @@ function pages() {
   return { ...made, ends, told, dropped, see, carry, refuse };
 }
 
-test('both open their ends under one number, whichever first knows that the other’s lab runs', () => {
+test("opens both ends with the same id, whichever side first learns that the other's node is running", () => {
   const first = pages();
   first.see('a', true);
   first.carry();
@@ -52,7 +52,7 @@ test('both open their ends under one number, whichever first knows that the othe
   expect(second.ends).toEqual({ a: [65], b: [65] });
 });
 
-test('a lab that has started again gets a channel of another number', () => {
+test('uses a new channel id after a node restarts', () => {
   const { see, carry, ends } = pages();
   see('b', true);
   see('a', true);
@@ -65,7 +65,7 @@ test('a lab that has started again gets a channel of another number', () => {
   expect(ends).toEqual({ a: [65, 66], b: [65, 66] });
 });
 
-test('nobody is told of an end that the browser can’t hand over, nor opens what it should not', () => {
+test('sends no id if the channel cannot be transferred and ignores invalid ids', () => {
   const { a, b, refuse, see, told, ends } = pages();
   refuse();
   see('a', true);
@@ -76,7 +76,7 @@ test('nobody is told of an end that the browser can’t hand over, nor opens wha
   expect(ends).toEqual({ a: [65], b: [] });
 });
 
-test('a link that takes the relay loses its channel, and gets another when it is back', () => {
+test('drops the channel when the link switches to the relay and opens a new one when it switches back', () => {
   const { a, b, ends, dropped, see, carry } = pages();
   see('a', true);
   see('b', true);
@@ -90,7 +90,7 @@ test('a link that takes the relay loses its channel, and gets another when it is
   expect([ends, dropped]).toEqual([{ a: [65, 66], b: [65, 66] }, ['a', 'b']]);
 });
 
-test('it gets one, too, where only the tab that does not decide had taken the relay; where both had, no second one', () => {
+test('opens exactly one new channel whether only the responder or both sides had switched to the relay', () => {
   for (const isBoth of [false, true]) {
     const { a, b, ends, told, see, carry } = pages();
     see('a', true);

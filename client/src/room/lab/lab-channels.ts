@@ -2,36 +2,42 @@ import { compareIds, type NodeId } from '@quorate/shared/core';
 import type { Mesh } from '../../mesh/index.js';
 import type { Lab } from '../../node/index.js';
 
-/** Numbers of data channels; those below are the link's own. A number is free again long before its turn comes. */
+/**
+ * The range of data channel ids for workers; lower ids belong to the link. An id is free again long before it
+ * is reused.
+ */
 const firstId = 65;
 const idsMax = 100;
 
 export type LabChannelsContext = {
   readonly self: NodeId;
   readonly mesh: Pick<Mesh, 'openChannel'>;
-  /** Null where the page only watches. */
+  /** Returns this tab's node, or null if the page only observes. */
   readonly lab: () => Pick<Lab, 'takeChannel' | 'dropChannel'> | null;
-  /** Whether this tab's lab may speak with that one's. */
+  /** Returns whether this tab's node may exchange messages with the peer's node. */
   readonly isUp: (peer: NodeId) => boolean;
-  /** Tells the peer's page to open its end. */
+  /** Asks the peer's page to open its end of the channel with this id. */
   readonly tell: (peer: NodeId, id: number) => void;
 };
 
 /**
- * Data channels from lab to lab, which each page opens and hands to its worker. The one with the smaller id says when: both ends need the
- * same number, and each start of a lab another one.
+ * Negotiates direct data channels between node workers. Each page opens its end and transfers it to its
+ * worker. The tab with the smaller id initiates, because both ends need the same channel id and each worker
+ * restart needs a new one.
  */
 export class LabChannels {
   readonly #context: LabChannelsContext;
   readonly #told = new Map<NodeId, number>();
-  /** Channels that this tab has left for the relay, of which the peer, who decides, may have noticed nothing. */
+  /**
+   * Channels that this tab abandoned when it switched to the relay. The initiating peer may not have noticed.
+   */
   readonly #left = new Map<NodeId, number>();
 
   constructor(context: LabChannelsContext) {
     this.#context = context;
   }
 
-  /** From now on the two labs may speak. */
+  /** Opens a channel now that the two nodes may exchange messages. */
   peerUp(peer: NodeId): void {
     const { tell } = this.#context;
     const told = this.#told.get(peer);
@@ -53,12 +59,15 @@ export class LabChannels {
   }
 
   peerDown(peer: NodeId): void {
-    // A number that this tab has told stands: the next number must be another.
+    // The initiator remembers its last id, because the next one must be different.
     if (!this.#decides(peer)) this.#told.delete(peer);
     this.#left.delete(peer);
   }
 
-  /** The link has taken another path. A channel is WebRTC's: through the relay, frames go by the pages. */
+  /**
+   * Handles a change of the link's path. Channels need WebRTC, so on the relay frames go through the pages
+   * instead.
+   */
   followPath(peer: NodeId, isRelayed: boolean): void {
     const { lab, isUp, tell } = this.#context;
     const [told, left] = [this.#told.get(peer), this.#left.get(peer)];
@@ -74,8 +83,9 @@ export class LabChannels {
   }
 
   /**
-   * The peer has opened its end; it may have done so before this tab knows that its lab runs. From a peer that does not decide, a number
-   * says that it has left that channel.
+   * Handles a channel id from the peer. From the initiator, it means that the peer has opened its end,
+   * possibly before this tab knows that its node is running. From the other side, it means that the peer has
+   * abandoned that channel.
    */
   receive(from: NodeId, id: number): void {
     const isUp = this.#context.isUp(from);

@@ -3,10 +3,11 @@ import type { Lab } from '../../node/index.js';
 import { hasServer, type RoomDocument, runOf } from '../document/document.js';
 import { protocolOf } from './run-protocol.js';
 
-/** Makes the lab of the node `self` do what the document says. */
+/** Configures the node `self` to match the room document: its run, membership, speed and faults. */
 export function followDocument(lab: Lab, document: RoomDocument, self: NodeId): void {
   const run = runOf(document, self);
-  // A run that another one goes on from is kept as long as that one: the node that has it may have to start over.
+  // Keep a run's data while a run recovered from it is active, because the source node may have to redo the
+  // recovery.
   const kept = new Set(document.runs.flatMap(({ running, salvaged }) => (running ? [salvaged?.run] : [])));
   for (const { id, running } of document.runs) if (!running && !kept.has(id)) lab.end(id);
   lab.runOnly(run?.id ?? null);
@@ -18,7 +19,7 @@ export function followDocument(lab: Lab, document: RoomDocument, self: NodeId): 
     isGroup: run.group !== null,
     removed: document.removed,
   });
-  // Before it goes on: what it is to stop at may be the first thing that happens.
+  // Set the pause condition before resuming, because the very first event may satisfy it.
   lab.pauseAt(run.id, run.paused ? null : run.until);
   lab.pace(run.pace, run.paused);
   lab.run({

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { LinkInfo, LinkState } from '../../mesh/index.js';
 import { LabPeers } from './lab-peers.js';
 
-/** A tab's lab with two peers linked, of which `ours` take part in its run. */
+/** Creates a node with two linked peers. `ours` lists the peers that are in its run. */
 function make() {
   const told: string[] = [];
   const linked = new Set(['a', 'b']);
@@ -38,7 +38,7 @@ function make() {
   return { peers, linked, crashed, owners, states, heard, group };
 }
 
-test('a lab reaches whose link is up, until its lab crashes or its link ends', () => {
+test('reports a linked peer as up until its node crashes or its link ends', () => {
   const { peers, linked, crashed, heard } = make();
   peers.lookAtAll();
   expect(heard()).toEqual(['a up', 'b up']);
@@ -50,7 +50,7 @@ test('a lab reaches whose link is up, until its lab crashes or its link ends', (
   expect(heard()).toEqual(['a down', 'b down']);
 });
 
-test('a lab reaches nobody of another group, and whoever joins its own', () => {
+test("reports only members of the node's own group as up", () => {
   const { peers, heard, group } = make();
   group('a');
   expect(heard()).toEqual(['a up']);
@@ -60,7 +60,7 @@ test('a lab reaches nobody of another group, and whoever joins its own', () => {
   expect(heard()).toEqual(['a down', 'b up']);
 });
 
-test('a link that is asked for to somebody of another group has failed, as to a machine on which nothing listens', () => {
+test('fails a link request to a member of another group', () => {
   const { peers, heard, group } = make();
   group('a');
   heard();
@@ -68,7 +68,7 @@ test('a link that is asked for to somebody of another group has failed, as to a 
   expect(heard()).toEqual(['b failed']);
 });
 
-/** The same with a third peer, whose link is not up yet. */
+/** Like `make`, with a third peer whose link is not up yet. */
 function asking() {
   const made = make();
   made.group('a', 'b', 'p');
@@ -76,8 +76,8 @@ function asking() {
   return made;
 }
 
-describe("a lab's wish for a link", () => {
-  test('is one of the run and instance that asks, and another may let go of the same link', () => {
+describe("a node's link requests", () => {
+  test('tracks requests for the same link separately for each run and instance', () => {
     const { peers, owners, states } = asking();
     states.set('p', 'connecting');
     peers.want('p', 'run1/server', true);
@@ -86,7 +86,7 @@ describe("a lab's wish for a link", () => {
     expect([...owners]).toEqual(['lab/run1/detector p']);
   });
 
-  test('fails once for each try that ends without a link', () => {
+  test('reports one failure for each attempt that ends without a link', () => {
     const { peers, heard, states } = asking();
     states.set('p', 'connecting');
     peers.want('p', 'run1/server', true);
@@ -100,7 +100,7 @@ describe("a lab's wish for a link", () => {
     expect(heard()).toEqual(['p failed']);
   });
 
-  test('does not fail when the link comes up, nor when that link ends later', () => {
+  test('reports no failure when the link comes up or when it later goes down', () => {
     const { peers, heard, states, linked } = asking();
     states.set('p', 'connecting');
     peers.want('p', 'run1/server', true);
@@ -113,7 +113,7 @@ describe("a lab's wish for a link", () => {
     expect(heard()).toEqual(['p up', 'p down']);
   });
 
-  test('fails where the link is up and the lab at its other end has crashed', () => {
+  test("reports a failure when the link is up but the peer's node has crashed", () => {
     const { peers, heard, states, crashed } = asking();
     states.set('p', 'direct');
     peers.want('p', 'run1/server', true);
@@ -123,13 +123,13 @@ describe("a lab's wish for a link", () => {
     expect(heard()).toEqual(['p failed']);
   });
 
-  test('fails at once where the mesh gives no link at all', () => {
+  test('reports a failure immediately when the mesh has no link to the peer', () => {
     const { peers, heard } = asking();
     peers.want('self', 'run1/server', true);
     expect(heard()).toEqual(['self failed']);
   });
 
-  test('of others than the lab is not told of', () => {
+  test('does not report failures of links that the node did not request', () => {
     const { peers, heard, states } = asking();
     states.set('p', 'backoff');
     peers.lookAtLink('p');

@@ -5,25 +5,25 @@ import { LabChannels, type LabChannelsContext } from './lab-channels.js';
 
 export type LabPeersContext = Pick<LabChannelsContext, 'self' | 'tell'> & {
   readonly mesh: Pick<Mesh, 'want' | 'release' | 'links' | 'openChannel'>;
-  /** Null where the page only watches, and while the room is being set up. */
+  /** Returns this tab's node. Null if the page only observes or the room is still being set up. */
   readonly lab: () => Pick<Lab, 'peer' | 'linkFailed' | 'takeChannel' | 'dropChannel'> | null;
-  /** Tabs to which this one has an open link. */
+  /** The tabs to which this tab has an open link. */
   readonly linked: ReadonlySet<NodeId>;
   readonly isLabCrashed: (peer: NodeId) => boolean;
   readonly isRemoved: (peer: NodeId) => boolean;
-  /** Whether a tab takes part in the run that this one takes part in; true where this one takes part in none. */
+  /** Returns whether a tab is in the same run as this one. Always true if this tab is in no run. */
   readonly isWithUs: (peer: NodeId) => boolean;
 };
 
 /**
- * The labs that this tab's lab can reach, and the links that it asks for. A crashed one is gone to them like a closed tab, though its
- * page keeps the link. So is a removed one, and one of another group.
+ * Tracks which nodes this tab's node can reach, and the links that it requests. A crashed node is treated
+ * like a closed tab even though its page keeps the link, and so are removed tabs and members of other groups.
  */
 export class LabPeers {
   readonly channels: LabChannels;
   readonly #context: LabPeersContext;
   readonly #up = new Set<NodeId>();
-  /** Peers whose link the lab has asked for, and not heard of yet. */
+  /** Peers for which the node has requested a link and not yet received a result. */
   readonly #asked = new Set<NodeId>();
 
   constructor(context: LabPeersContext) {
@@ -31,7 +31,7 @@ export class LabPeers {
     this.channels = new LabChannels({ ...context, isUp: (peer) => this.#up.has(peer) });
   }
 
-  /** The run and instance `owner` asks for a link to `peer`, or lets it go. */
+  /** Requests or releases a link to `peer` on behalf of `owner`, which names a run and protocol instance. */
   want(peer: NodeId, owner: string, wanted: boolean): void {
     const { mesh } = this.#context;
     const name = `lab/${owner}`;
@@ -41,7 +41,7 @@ export class LabPeers {
     this.lookAtLink(peer);
   }
 
-  /** Looks at a tab of which something may have changed. */
+  /** Re-evaluates whether a peer is reachable and notifies the node of any change. */
   lookAtPeer(peer: NodeId): void {
     const { lab, linked, isLabCrashed, isRemoved, isWithUs } = this.#context;
     const isUp = linked.has(peer) && !isLabCrashed(peer) && !isRemoved(peer) && isWithUs(peer);
@@ -55,12 +55,14 @@ export class LabPeers {
     this.lookAtLink(peer);
   }
 
-  /** Looks at all: who takes part in which run may be another. */
+  /** Re-evaluates all peers, for example after the membership of runs has changed. */
   lookAtAll(): void {
     for (const peer of new Set([...this.#up, ...this.#context.linked])) this.lookAtPeer(peer);
   }
 
-  /** Looks at a link of which something may have changed. The lab hears by itself of one that is up. */
+  /**
+   * Notifies the node if its pending link request has failed. Success is reported separately by `updatePeer`.
+   */
   lookAtLink(peer: NodeId): void {
     if (!this.#asked.has(peer)) return;
     const isUp = this.#up.has(peer);
@@ -69,7 +71,7 @@ export class LabPeers {
     if (!isUp) this.#context.lab()?.linkFailed(peer);
   }
 
-  /** This tab's lab runs again, in a new worker. */
+  /** Renegotiates channels after this tab's node has restarted in a new worker. */
   restarted(): void {
     for (const peer of this.#up) this.channels.restarted(peer);
   }
@@ -77,7 +79,7 @@ export class LabPeers {
   #hasFailed(peer: NodeId): boolean {
     const state = this.#context.mesh.links().get(peer)?.state ?? 'closed';
     if (state === 'connecting') return false;
-    // A crashed lab is like a machine that can be reached, and on which nothing listens.
+    // A crashed node is like a reachable machine on which nothing is listening.
     return state === 'backoff' || state === 'closed' || this.#context.isLabCrashed(peer);
   }
 }

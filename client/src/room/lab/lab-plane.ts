@@ -12,14 +12,14 @@ import type { TraceExchange } from '../trace/trace-exchange.js';
 import { followDocument } from './lab-follower.js';
 import { LabPeers } from './lab-peers.js';
 
-/** Why a lab was ended on purpose: nobody need be told as of a failure. */
+/** Reasons for stopping a node deliberately. They are not logged as failures. */
 export const crashedByButton = 'crashed by button';
 export const leftTheRoom = 'left the room';
 
 export type LabPlaneContext = {
   readonly self: NodeId;
   readonly mesh: Mesh;
-  /** Null where the page only watches. */
+  /** Starts this tab's node worker. Null if the page only observes. */
   readonly createLab: ((listener: LabListener) => Lab) | null;
   readonly document: SharedDocument;
   readonly plane: SystemPlane;
@@ -28,7 +28,10 @@ export type LabPlaneContext = {
   readonly trace: TraceExchange;
 };
 
-/** This tab's lab in its room: it does what the document says, and its frames go over the room's links. */
+/**
+ * Connects this tab's node to its room. It configures the node from the room document and carries the node's
+ * frames over the room's links.
+ */
 export class LabPlane {
   readonly lab: Lab | null;
   readonly peers: LabPeers;
@@ -63,13 +66,13 @@ export class LabPlane {
     return this.#context.document.version?.document ?? null;
   }
 
-  /** Another version of the room is in force. */
+  /** Applies a new version of the room document. */
   follow(version: RoomVersion): void {
     const { document } = version;
     const { self, links, presence } = this.#context;
     const run = runOf(document, self);
     links.setRunServers(run?.servers ?? [], run !== null && hasServer(run, self));
-    // First: a run must not begin by reaching for those of another group.
+    // Update peers first, so that a new run does not start by contacting members of another group.
     this.peers.lookAtAll();
     if (this.lab === null) return;
     this.lab.administeredBy(driversOf(version));
@@ -81,7 +84,10 @@ export class LabPlane {
     if (!isRemoved(this.#context.document.version, from)) this.lab?.receive(from, frame, isBulk);
   }
 
-  /** Some node has come to what the run was to go on to: all stand still, and the host, or else a co-host, says so for good. */
+  /**
+   * Handles a report that a node has reached the run's milestone. Every tab pauses its node, and the host (or
+   * a co-host if the host is away) records the pause in the document.
+   */
   reached(by: NodeId, id: RunId, serial: number): void {
     const { self, document, links } = this.#context;
     const { version } = document;
@@ -91,7 +97,7 @@ export class LabPlane {
     const signers = [version.document.host, ...version.charter.coHosts];
     if (signers.find((node) => links.isHere(node)) !== self) return;
     document.change({ kind: 'reached', run: id, serial }, self, (error) => {
-      // Somebody has paused it, or let it go on, meanwhile.
+      // The run was paused or resumed in the meantime.
       if (error !== null) console.warn(`The run was not paused at its milestone: ${error.message}`);
     });
   }

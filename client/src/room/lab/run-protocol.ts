@@ -2,15 +2,18 @@ import type { AnyFacts } from '@quorate/shared/core';
 import { findFacts } from '@quorate/shared/facts';
 import type { RunEntry } from '../document/document.js';
 
-/** The run's protocol, where this page knows it and can read its options; a newer host's may be beyond it. */
+/**
+ * Returns the manifest of a run's protocol. Returns null if this page does not know the protocol or cannot
+ * parse its options, which can happen with a newer host.
+ */
 export function protocolOf(run: RunEntry): AnyFacts | null {
   try {
     const protocol = findFacts(run.protocol);
     protocol?.parseOptions(run.options);
     if (protocol !== null) return protocol;
-    console.error(`This page does not know ${run.protocol}: reload it, it is older than the host's.`);
+    console.error(`Unknown protocol ${run.protocol}: this page is older than the host's, so reload it.`);
   } catch (cause) {
-    console.error(`The options of run ${run.id} can't be read:`, cause);
+    console.error(`Cannot parse the options of run ${run.id}:`, cause);
   }
   return null;
 }

@@ -32,7 +32,7 @@ beforeAll(async () => {
   second = await changed(first, host, { kind: 'pace', pace: 0.5 });
 });
 
-/** Two linked tabs that have heard different things; messages arrive at once. */
+/** Creates two linked tabs with different state. Messages are delivered immediately. */
 function pair(versions: readonly (RoomVersion | null)[], tabs: readonly (readonly TabRecord[])[]) {
   const sent: SystemMessage['type'][] = [];
   const sides = [0, 1].map((side) => {
@@ -49,7 +49,7 @@ function pair(versions: readonly (RoomVersion | null)[], tabs: readonly (readonl
     });
     const take = (from: NodeId, message: SystemMessage): void => {
       if (message.type === 'digest') return entropy.compare(from, message);
-      if (message.type !== 'news') throw new Error(`nobody sends ${message.type}`);
+      if (message.type !== 'news') throw new Error(`unexpected message ${message.type}`);
       for (const record of message.tabs) roster.merge(record);
       if (message.document !== null) {
         const version = readVersion(message.document, code);
@@ -62,7 +62,7 @@ function pair(versions: readonly (RoomVersion | null)[], tabs: readonly (readonl
   return { sides, sent };
 }
 
-test('two that have heard different things both know all of it after one of them has asked', () => {
+test('brings two tabs with different state into sync after one digest', () => {
   const { sides, sent } = pair(
     [first, second],
     [
@@ -79,7 +79,7 @@ test('two that have heard different things both know all of it after one of them
   expect(sent).toEqual(['digest', 'news', 'news']);
 });
 
-test('who has heard nothing yet is told, and two that have heard the same say no more than a digest', () => {
+test('updates a tab with no state and sends only digests between tabs that are in sync', () => {
   const { sides, sent } = pair([null, first], [[], [tab('ada', 1)]]);
   sides[1]?.entropy.askNeighbour();
   expect(sides[0]?.known()).toEqual({ version: first, tabs: [tab('ada', 1)] });
@@ -88,7 +88,7 @@ test('who has heard nothing yet is told, and two that have heard the same say no
   expect(sent).toEqual(['digest', 'digest']);
 });
 
-test('neighbours are asked in turn, and nobody where there is none', () => {
+test('sends digests to neighbours in turn and sends none without neighbours', () => {
   const asked: NodeId[] = [];
   const peers = new Set<NodeId>();
   const entropy = new AntiEntropy({

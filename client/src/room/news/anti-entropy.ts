@@ -7,14 +7,14 @@ import type { SystemMessage } from './messages.js';
 export type AntiEntropyContext = {
   readonly peers: ReadonlySet<NodeId>;
   readonly version: () => RoomVersion | null;
-  /** The records that this tab tells others. */
+  /** Returns the tab records that this tab shares with others. */
   readonly tabs: () => readonly TabRecord[];
   readonly send: (to: NodeId, message: SystemMessage) => void;
 };
 
 /**
- * Compares now and then what this tab has heard with what one of its neighbours has, and closes the gaps: what was spread
- * while a link was down has reached only one of the two.
+ * Periodically compares this tab's document and tab records with a neighbour's and repairs any differences. A
+ * broadcast sent while a link was down may have reached only one of the two.
  */
 export class AntiEntropy {
   readonly #context: AntiEntropyContext;
@@ -31,13 +31,15 @@ export class AntiEntropy {
     if (peer !== undefined) this.#context.send(peer, { type: 'digest', ...this.#digest() });
   }
 
-  /** A neighbour's digest: where the two differ, each tells the other what it has heard. */
+  /**
+   * Handles a neighbour's digest. If it differs from the local one, the two tabs exchange their full state.
+   */
   compare(from: NodeId, theirs: Extract<SystemMessage, { type: 'digest' }>): void {
     const own = this.#digest();
     if (own.document !== theirs.document || own.tabs !== theirs.tabs) this.tellNews(from, true);
   }
 
-  /** Tells a neighbour all that this tab has heard. */
+  /** Sends this tab's document and all its tab records to a neighbour. */
   tellNews(to: NodeId, wantsBack: boolean): void {
     const { send, version, tabs } = this.#context;
     send(to, { type: 'news', document: version()?.signed ?? null, tabs: [...tabs()], wantsBack });

@@ -38,7 +38,7 @@ const tab: TabRecord = {
 const order = { type: 'order', id: 1, order: { type: 'node', action: 'crash' } } as const;
 const tooMuch = counterMax + 1;
 
-describe('a message of the system plane', () => {
+describe('control messages', () => {
   const messages: readonly SystemMessage[] = [
     { type: 'hello', document, tabs: [tab] },
     { type: 'hello', document: null, tabs: [] },
@@ -52,11 +52,11 @@ describe('a message of the system plane', () => {
     { type: 'proofs', events: [{ type: 'evidence' }] },
   ];
 
-  test.each(messages)('comes out as it went in: $type', (message) => {
+  test.each(messages)('round-trips a $type message', (message) => {
     expect(decodeSystem(encodeSystem(message))).toEqual(message);
   });
 
-  test('of another version is refused with what to do', () => {
+  test('rejects another version and says which tab to reload', () => {
     expect(() => decodeSystem(encodeValue([systemVersion + 1, messages[2]]))).toThrow(
       `version ${systemVersion}; reload the older tab`,
     );
@@ -65,27 +65,27 @@ describe('a message of the system plane', () => {
   test.each([
     ['no message', 'hello'],
     ['an unknown type', { type: 'explode' }],
-    ['an order that is none', { ...order, order: { type: 'node', action: 'melt' } }],
+    ['an invalid remote command', { ...order, order: { type: 'node', action: 'melt' } }],
     [
       'a document with half a signature',
       { type: 'document', document: { ...document, signature: new Uint8Array(32) } },
     ],
-    ['a document that nobody has signed', { type: 'document', document: { version: 1 } }],
+    ['an unsigned document', { type: 'document', document: { version: 1 } }],
     ['too many events', { type: 'summary', events: new Array(5000).fill(null), touched: {} }],
-  ])('that is %s is refused', (_, message) => {
+  ])('rejects %s', (_, message) => {
     expect(() => decodeSystem(encodeValue([systemVersion, message]))).toThrow(SystemMessageError);
   });
 
   test.each([
     ['a stamp', { type: 'tab', tab: { ...tab, stamp: tooMuch } }],
     ['a stamp in a hello', { ...messages[1], tabs: [{ ...tab, stamp: tooMuch }] }],
-    ['a time of joining', { type: 'tab', tab: { ...tab, joinedMs: tooMuch } }],
-    ['an order’s number', { ...order, id: tooMuch }],
-    ['an answer’s number', { type: 'ordered', id: tooMuch, error: null }],
-    ['a digest of a document', { ...messages[4], document: tooMuch }],
-    ['a flash’s number', { type: 'flash', node: host, serial: tooMuch }],
-    ['a count of touched messages', { type: 'summary', events: [], touched: { f: tooMuch } }],
-  ])('with %s beyond the end of counters is refused', (_, message) => {
+    ['a join time', { type: 'tab', tab: { ...tab, joinedMs: tooMuch } }],
+    ['a command id', { ...order, id: tooMuch }],
+    ['a reply id', { type: 'ordered', id: tooMuch, error: null }],
+    ['a document digest', { ...messages[4], document: tooMuch }],
+    ['a flash serial number', { type: 'flash', node: host, serial: tooMuch }],
+    ['a fault count', { type: 'summary', events: [], touched: { f: tooMuch } }],
+  ])('rejects a message with %s above the counter limit', (_, message) => {
     expect(() => decodeSystem(encodeValue([systemVersion, message]))).toThrow(SystemMessageError);
   });
 });

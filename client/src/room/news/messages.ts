@@ -8,27 +8,34 @@ import { SignedDocumentSchema } from '../document/signed.js';
 import { TabRecordSchema, tabsMax } from '../tabs/roster.js';
 import { OrderSchema } from './order.js';
 
-/** The version of what tabs say to each other on the system plane. */
+/** The protocol version of control plane messages. */
 export const systemVersion = 13;
 
-/** A code that this tab does not know is a newer one's; what it means stands in the message. */
+/**
+ * The error in a reply to a remote command. An unknown code from a newer version becomes `internal`, and the
+ * message explains it.
+ */
 const OrderErrorSchema = v.object({
   code: v.fallback(v.picklist(errorCodes), 'internal'),
   message: v.pipe(v.string(), v.maxLength(512)),
 });
-/** The number that joins an order and its answer. Each page numbers its own orders. */
+/** The id that matches a remote command to its reply. Each page numbers its own commands. */
 const orderId = v.pipe(CounterSchema, v.minValue(1));
 
-/** Evidence that a newcomer is told, the newest. */
+/** Maximum number of pieces of evidence sent to a newly linked tab. The newest are sent. */
 export const proofsMax = 32;
 
 const tabs = v.pipe(v.array(TabRecordSchema), v.maxLength(tabsMax));
 
 /**
- * The messages between tabs on the system plane. `hello` opens a link; `document` and `tab` spread news, and `digest`
- * finds out where some was lost, which `news` then brings; `order` asks the tab at the other end of a link to do something to its node, or to
- * change the room, and is answered by `ordered`; `reached` says that a node has come to what the run was to pause at; `summary` tells how a
- * node is; `proofs` tell a neighbour who has been found to lie. `overlay` is the room's gossip, which carries news to every tab, and `told` carries it to linked tabs.
+ * The messages that tabs exchange on the control plane.
+ *
+ * - `hello` is the first message on a link.
+ * - `document` and `tab` broadcast updates. `digest` detects lost ones, and `news` repairs them.
+ * - `order` is a remote command to the linked tab, and `commandReply` is its reply.
+ * - `reached` reports that a node has reached the run's milestone.
+ * - `summary` reports a node's state, and `proofs` passes on evidence of equivocation.
+ * - `told` carries a broadcast to linked tabs, and `overlay` gossips it to all others.
  */
 const SystemMessageSchema = v.variant('type', [
   v.object({
@@ -38,11 +45,14 @@ const SystemMessageSchema = v.variant('type', [
   }),
   /** A broadcast, sent by its origin directly to a linked tab. */
   v.object({ type: v.literal('told'), payload: v.pipe(v.instance(Uint8Array), v.maxLength(64 * 1024)) }),
-  /** A message of the room's gossip, which has a schema of its own. */
+  /** A message of the room's gossip protocol, which has its own schema. */
   v.object({ type: v.literal('overlay'), message: v.unknown() }),
   v.object({
     type: v.literal('digest'),
-    /** Alike for two tabs that have the same document, and have heard the same of all tabs, as far as chance goes. */
+    /**
+     * Hashes of the sender's document and tab records. Barring collisions, they are equal only for tabs with
+     * the same state.
+     */
     document: CounterSchema,
     tabs: CounterSchema,
   }),
@@ -50,13 +60,13 @@ const SystemMessageSchema = v.variant('type', [
     type: v.literal('news'),
     document: v.nullable(SignedDocumentSchema),
     tabs,
-    /** The sender wants to be told in turn what it may lack. */
+    /** True if the receiver should reply with its own state. */
     wantsBack: v.boolean(),
   }),
   v.object({ type: v.literal('document'), document: SignedDocumentSchema }),
   v.object({ type: v.literal('tab'), tab: TabRecordSchema }),
   v.object({ type: v.literal('wantSummaries') }),
-  /** Asks a tab to open its end of a data channel between the two labs. */
+  /** Asks a tab to open its end of a data channel between the two node workers. */
   v.object({ type: v.literal('labChannel'), id: CounterSchema }),
   v.object({ type: v.literal('order'), id: orderId, order: OrderSchema }),
   v.object({ type: v.literal('reached'), run: RunIdSchema, serial: CounterSchema }),
@@ -65,7 +75,9 @@ const SystemMessageSchema = v.variant('type', [
   v.object({ type: v.literal('flash'), node: NodeIdSchema, serial: CounterSchema }),
   v.object({
     type: v.literal('summary'),
-    /** Its newest state, or evidence that it has found. Checked one by one where they are read. */
+    /**
+     * The node's latest state event, or evidence that it has found. Each event is validated by its consumer.
+     */
     events: v.pipe(v.array(v.unknown()), v.maxLength(64)),
     touched: v.pipe(
       v.record(v.pipe(v.string(), v.maxLength(64)), CounterSchema),
@@ -76,7 +88,10 @@ const SystemMessageSchema = v.variant('type', [
 
 export type SystemMessage = v.InferOutput<typeof SystemMessageSchema>;
 
-/** News of the room, which may be spread. Words to one tab go over a link to it, which vouches for who says them. */
+/**
+ * The control messages that may be broadcast to the room. Messages for a single tab go over a direct link,
+ * which authenticates the sender.
+ */
 export type News = Extract<SystemMessage, { type: (typeof newsTypes)[number] }>;
 const newsTypes = ['document', 'tab', 'wantSummaries', 'reached', 'flash', 'summary'] as const;
 
@@ -84,7 +99,7 @@ export function isNews(message: SystemMessage): message is News {
   return newsTypes.some((type) => type === message.type);
 }
 
-/** A message that is none of ours, of another version, or one too many; the text says what is wrong with it. */
+/** Thrown for a control message that is malformed, from another version, or over the rate limit. */
 export class SystemMessageError extends Error {
   override readonly name = 'SystemMessageError';
 
@@ -96,10 +111,16 @@ export class SystemMessageError extends Error {
   }
 }
 
-/** A tab's word to the sender of something that it dropped: on which plane (`lab`, `system`), why, and what to do. */
+/**
+ * A notice to a peer that one of its messages was dropped. It gives the plane (`lab` or `system`), an error
+ * code and advice.
+ */
 export type Refusal = { readonly plane: string; readonly code: string; readonly message: string };
 
-/** A refusal has this word where other messages have their version, so that tabs of every version from 2 on can read it. */
+/**
+ * A refusal has this tag where other messages have their version, so that every version from 2 onwards can
+ * read it.
+ */
 const refusedTag = 'refused';
 const refusalLengthMax = { plane: 16, code: 32, message: 300 } as const;
 
@@ -107,7 +128,10 @@ export function encodeRefusal({ plane, code, message }: Refusal): Uint8Array<Arr
   return encodeValue([refusedTag, plane, code, message.slice(0, refusalLengthMax.message)]);
 }
 
-/** The refusal that a decoded frame is, or null. It never throws: a refusal, however odd, must not be answered by one. */
+/**
+ * Returns the decoded frame as a refusal, or null if it is not one. Never throws, because even a malformed
+ * refusal must not be refused in turn.
+ */
 export function readRefusal(value: unknown): Refusal | null {
   if (!Array.isArray(value) || value[0] !== refusedTag) return null;
   const parts: readonly unknown[] = value;
@@ -123,17 +147,17 @@ export function encodeSystem(message: SystemMessage): Uint8Array<ArrayBuffer> {
   return encodeValue([systemVersion, message]);
 }
 
-/** Checks and decodes a frame of the system plane. Throws `SystemMessageError` or the codec's `WireError`. */
+/** Decodes and validates a control plane frame. Throws `ControlMessageError` or the codec's `WireError`. */
 export function decodeSystem(bytes: Uint8Array): SystemMessage {
   return readSystem(decodeValue(bytes));
 }
 
-/** Checks a decoded frame of the system plane. Throws `SystemMessageError`. */
+/** Validates an already decoded control plane frame. Throws `ControlMessageError`. */
 export function readSystem(value: unknown): SystemMessage {
   if (!Array.isArray(value) || value[0] !== systemVersion) {
     throw new SystemMessageError(
       'wrong-version',
-      `wrong version: this tab speaks version ${systemVersion}; reload the older tab`,
+      `wrong version: this tab uses version ${systemVersion}; reload the older tab`,
     );
   }
   const result = v.safeParse(SystemMessageSchema, value[1]);

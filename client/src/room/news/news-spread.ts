@@ -7,7 +7,10 @@ import { type OverlayRoom, payloadBytesMax, RoomOverlay } from './room-overlay.j
 
 const inflatedBytesMax = 1024 * 1024;
 
-/** A bound on what one neighbour passes on: forty tabs that meet all at once tell some hundred records a second. */
+/**
+ * Rate limits on what one neighbour may forward. Forty tabs that join at once send a few hundred records per
+ * second.
+ */
 const budgetLimits = {
   messagesMax: 2_000,
   bytesMax: 8 * 1024 * 1024,
@@ -17,13 +20,13 @@ const budgetLimits = {
 
 export type NewsSpreadContext = OverlayRoom & {
   readonly send: (to: NodeId, message: GossipMessage) => void;
-  /** Sends a payload of this tab over all of its links. */
+  /** Sends one of this tab's payloads over all its links. */
   readonly sendToPeers: (payload: Uint8Array<ArrayBuffer>, type: News['type']) => void;
-  /** Tabs to which this one has an open link. */
+  /** The tabs to which this tab has an open link. */
   readonly peers: ReadonlySet<NodeId>;
-  /** Whether some tab is present to which this one has no link. */
+  /** Returns true if some present tab has no link to this one. */
   readonly isPartial: () => boolean;
-  /** Something that a neighbour has sent, or passed on, is dropped. */
+  /** Called when a message that a neighbour sent or forwarded is dropped. */
   readonly onBad: (from: NodeId, error: unknown) => void;
   readonly onNews: (origin: NodeId, news: News) => void;
 };
@@ -37,7 +40,7 @@ export class NewsSpread {
   readonly overlay: RoomOverlay;
   readonly #context: NewsSpreadContext;
   readonly #budgets = new PeerBudgets(budgetLimits);
-  /** Decoded news by its payload, kept so that delivery need not decode it again. */
+  /** Decoded broadcasts by payload, cached so that delivery need not decode them again. */
   readonly #opened = new WeakMap<Uint8Array, News>();
 
   constructor(context: NewsSpreadContext) {
@@ -52,25 +55,26 @@ export class NewsSpread {
     });
   }
 
-  /** Tells it to every tab of the room but this one. */
+  /** Broadcasts a message to every other tab in the room. */
   spread(news: News): void {
     const payload = deflate(encodeSystem(news), eventWords);
-    // Others notice what is left out here when they compare digests.
+    // Anti-entropy later detects an update that is dropped here.
     if (payload.length > payloadBytesMax)
-      return console.warn(`News of ${payload.length} bytes is too long to spread.`);
+      return console.warn(`A room broadcast of ${payload.length} bytes is too large to send.`);
     const { sendToPeers, peers, isPartial } = this.#context;
     sendToPeers(payload, news.type);
     // Without any link, the overlay queues the payload for the first neighbour.
     if (peers.size === 0 || isPartial()) this.overlay.broadcast(payload);
   }
 
-  /** Takes a gossip message of a neighbour. */
+  /** Handles a gossip message from a neighbour. */
   receive(from: NodeId, body: unknown): void {
     try {
       const message = parseGossipMessage(body, 'server');
-      // Nobody asks for repairs here (the room has digests of its own), and their payloads would go on unread.
+      // The room has its own anti-entropy and never requests repairs, whose payloads would be forwarded
+      // unvalidated.
       if (message.type === 'repair')
-        throw new SystemMessageError('malformed', 'a repair that nobody asked for');
+        throw new SystemMessageError('malformed', 'unsolicited repair message');
       if (message.type === 'gossip') this.#receiveGossip(from, message);
       else this.overlay.receive(from, message);
     } catch (error) {
@@ -78,7 +82,7 @@ export class NewsSpread {
     }
   }
 
-  /** Takes news that came straight from its origin. */
+  /** Handles a broadcast that arrived directly from its origin. */
   receiveTold(from: NodeId, payload: Uint8Array): void {
     try {
       this.#context.onNews(from, this.#read(from, payload));
@@ -96,9 +100,9 @@ export class NewsSpread {
 
   #read(from: NodeId, payload: Uint8Array): News {
     if (!this.#budgets.spend(from, this.#context.scheduler.now(), payload.length))
-      throw new SystemMessageError('too-often', 'more than one tab may pass on; wait some seconds');
+      throw new SystemMessageError('too-often', 'too many broadcasts from one tab; wait a few seconds');
     const news = decodeSystem(inflate(payload, inflatedBytesMax, eventWords));
     if (isNews(news)) return news;
-    throw new SystemMessageError('malformed', `${news.type} is no news`);
+    throw new SystemMessageError('malformed', `${news.type} cannot be broadcast`);
   }
 }

@@ -6,18 +6,21 @@ import { ServersSchema } from '../document/document.js';
 import { AnswerSchema } from '../document/question.js';
 import { RunIdSchema } from '../document/run-id.js';
 
-/* Orders of one tab to another, as they travel. Who may ask what, and how it is done, stands in ../orders. */
+/* The wire format of remote commands. Their permissions and execution are in ../remote-commands. */
 
 const StepNameSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
-/** One thing that can happen at a paused node. */
+/** A single step at a paused node: deliver a message, drop one, or fire a timer. */
 const LabStepSchema = v.variant('kind', [
   v.object({ kind: v.picklist(['deliver', 'lose']), message: v.pipe(v.string(), v.maxLength(128)) }),
   v.object({ kind: v.literal('fire'), instance: StepNameSchema, timer: StepNameSchema }),
 ]);
 
-/** A command, as it travels to the cluster: no tab may submit a larger one. */
+/** An encoded store command. No tab may submit a larger one. */
 const OperationSchema = v.pipe(v.instance(Uint8Array), v.maxLength(64 * 1024));
-/** A request that a node makes to its cluster in the place of somebody who drives the lab: who may take no part in it, or wants it made there. */
+/**
+ * A request that a node makes to its cluster on behalf of a controlling tab, which is either outside the
+ * cluster or wants the request to come from that node.
+ */
 const ClusterRequestSchema = v.object({
   kind: v.literal('control'),
   run: RunIdSchema,
@@ -31,8 +34,8 @@ const ClusterRequestSchema = v.object({
 const { plan, club: members } = liarSpecSchema.entries;
 
 /**
- * How a node is to lie in a run, or that it is to tell the truth again; and that everybody is to know how it lies. An order that `amends`
- * what the same tab has told the node before counts only while nobody else has told it anything since.
+ * Commands that set, clear or reveal a node's Byzantine behaviour in a run. A command that `amends` the
+ * sender's previous one is accepted only if no other tab has sent one since.
  */
 const LieOrderSchema = v.variant('kind', [
   v.object({
@@ -49,7 +52,10 @@ const LieOrderSchema = v.variant('kind', [
 ]);
 export type LieOrder = v.InferOutput<typeof LieOrderSchema>;
 
-/** Something that a tab does to its own node, a change of the room that the asking tab may not sign, or an answer to what that tab has asked. */
+/**
+ * A request from one tab to another: an action on the receiver's node, a document change that the sender
+ * cannot sign, or an answer to the receiver's poll.
+ */
 export const OrderSchema = v.variant('type', [
   v.object({
     type: v.literal('node'),
@@ -61,12 +67,12 @@ export const OrderSchema = v.variant('type', [
 export type Order = v.InferOutput<typeof OrderSchema>;
 export type OrderAction = Extract<Order, { type: 'node' }>['action'];
 
-/** Whether an order is about lies, which are told to one tab alone. */
+/** Returns true for commands about Byzantine behaviour, which are secret and sent to one tab only. */
 export function isLieOrder(action: OrderAction): action is LieOrder {
   return typeof action === 'object' && ['lie', 'reveal', 'collude', 'colluders'].includes(action.kind);
 }
 
-/** Whether an order is carried out in the lab's time, as slowly as its pace wants. */
+/** Returns true if a command executes in cluster time, so that it can take arbitrarily long at low speed. */
 export function takesItsTime(order: Order): boolean {
   return order.type === 'node' && typeof order.action === 'object' && order.action.kind === 'control';
 }

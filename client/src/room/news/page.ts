@@ -1,21 +1,21 @@
 import type { Scheduler } from '../../mesh/index.js';
 
-/** Pages of one tab that begin within the same millisecond. */
+/** The number of distinct incarnations for page loads of one tab that start in the same millisecond. */
 const pagesAMs = 64;
 
-/** The page's part in the overlay: time, chance, and a number for this life. */
+/** What the gossip overlay needs from its page: a scheduler, a random seed and an incarnation number. */
 export type OverlayPage = {
   readonly scheduler: Scheduler;
-  /** Starts its random choices. */
+  /** The seed for the overlay's random choices. */
   readonly seed: number;
   /**
-   * Numbers the pages of one tab: a later one has a higher number, as long as the clock does not go back. Where it does, the
-   * number is another one all the same, which is all that the names of broadcasts need.
+   * Distinguishes the page loads of one tab. It increases unless the clock goes back, and even then it
+   * differs, which is all that broadcast ids require.
    */
   readonly incarnation: number;
 };
 
-/** A page that begins now. */
+/** Creates the seed and incarnation number for a page that is starting now. */
 export function newPage(scheduler: Scheduler, random: () => number): OverlayPage {
   const incarnation = scheduler.dateMs() * pagesAMs + Math.floor(random() * pagesAMs);
   return { scheduler, seed: Math.floor(random() * 2 ** 32), incarnation };

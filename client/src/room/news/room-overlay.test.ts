@@ -13,20 +13,23 @@ type Tab = {
   readonly page: Page;
   readonly plane: SystemPlane;
   readonly links: RoomLinks;
-  /** Serials of the flashes that have come, as often as they came. */
+  /** The serial numbers of the flashes received, including any duplicates. */
   readonly heard: number[];
 };
 
 const looksMax = 10_000;
 
-/** Rooms of tabs over virtual links; each knows of the others' links what a record would tell it, at once. */
+/**
+ * Creates a room of tabs on virtual links. Each tab learns the others' links instantly instead of from their
+ * records.
+ */
 function createRoom(fullMax = fullMeshMax) {
   const world = createWorld();
   const tabs = new Map<NodeId, Tab>();
   const closed = new Set<NodeId>();
   const removed = new Set<NodeId>();
   let flashes = 0;
-  /** How often an overlay has looked whether somebody is there, since time last went on. */
+  /** The number of presence checks by the overlays since time last advanced. */
   let looks = 0;
 
   const open = (id: NodeId): Tab => {
@@ -51,7 +54,7 @@ function createRoom(fullMax = fullMeshMax) {
         isPartial: () => links.isPartial,
         isHere: (node) => {
           looks += 1;
-          if (looks > looksMax) throw new Error(`${id} looks for others without end`);
+          if (looks > looksMax) throw new Error(`${id} is searching for peers in an endless loop`);
           return links.isHere(node);
         },
         onWishes: () => world.clock.soon(() => links.update()),
@@ -97,7 +100,7 @@ function createRoom(fullMax = fullMeshMax) {
   return { world, tabs, removed, open, present, advance, list, flash, close };
 }
 
-/** News that some tab but the sender has not heard exactly once. */
+/** Returns the tabs, other than the sender, that did not receive a broadcast exactly once. */
 function missed(tabs: readonly Tab[], from: Tab, serial: number): string[] {
   return tabs.flatMap(({ id, heard }) => {
     const count = heard.filter((one) => one === serial).length;
@@ -114,8 +117,8 @@ function expectNoFault(tabs: readonly Tab[]): void {
     expect(page.log.filter((line) => /^(violation|accused|bad|refused)/.test(line))).toEqual([]);
 }
 
-describe('forty tabs', () => {
-  test('that come one after the other are joined by an overlay of few links, and a word of any reaches all, once', () => {
+describe('a room of forty tabs', () => {
+  test('forms a sparse overlay as tabs join one by one and delivers each broadcast exactly once', () => {
     const room = createRoom();
     for (let i = 0; i < 40; i += 1) {
       room.open(idOf(i));
@@ -126,7 +129,7 @@ describe('forty tabs', () => {
     const tabs = room.present();
     const links = tabs.map(({ plane }) => plane.peers.size);
     expect(Math.min(...links)).toBeGreaterThanOrEqual(2);
-    // Five neighbours each; who has fewer asks others, over links that are let go when they refuse.
+    // Five neighbours each. A tab with fewer asks others over links that are released if they refuse.
     expect(links.reduce((sum, count) => sum + count, 0) / tabs.length).toBeLessThanOrEqual(6);
     for (const from of tabs.filter((_, i) => i % 5 === 0)) {
       const serial = room.flash(from);
@@ -136,7 +139,7 @@ describe('forty tabs', () => {
     expectNoFault(tabs);
   });
 
-  test('go on without the server when ten close at once: those left hear everything, over links by way of each other', () => {
+  test('keeps delivering broadcasts without the server after ten tabs close at once', () => {
     const room = createRoom();
     for (let i = 0; i < 40; i += 1) room.open(idOf(i));
     room.list();
@@ -155,7 +158,7 @@ describe('forty tabs', () => {
     expectNoFault(left);
   });
 
-  test('send a word over little more links than a tree has, once the tree has formed', () => {
+  test('sends a broadcast over little more than a spanning tree once the tree has formed', () => {
     const room = createRoom();
     for (let i = 0; i < 40; i += 1) room.open(idOf(i));
     room.list();
@@ -170,28 +173,28 @@ describe('forty tabs', () => {
     }
     const before = messagesSent(room);
     const serial = room.flash(from);
-    // Before announcements go, and no keepalive is due: payloads alone.
+    // Advance too little for announcements or keepalives, so that only payloads are counted.
     room.world.clock.advance(1);
     expect(missed(room.present(), from, serial)).toEqual([]);
     const directCopies = from.plane.peers.size;
     expect(messagesSent(room) - before - directCopies).toBeLessThanOrEqual(39 + 4);
   });
 
-  test('hear each other at once though all speak at the same moment, again and again', () => {
+  test('delivers broadcasts promptly when all tabs repeatedly send at the same moment', () => {
     const room = createRoom();
     for (let i = 0; i < 40; i += 1) room.open(idOf(i));
     room.list();
     room.advance(40_000);
     for (let round = 0; round < 10; round += 1) {
       const flashes = room.present().map((from) => ({ from, serial: room.flash(from) }));
-      // Nothing is announced or asked for yet: it has come over the tree.
+      // No announcements or grafts have been sent yet, so everything arrived over the tree.
       room.world.clock.advance(100);
       for (const { from, serial } of flashes) expect(missed(room.present(), from, serial)).toEqual([]);
     }
   });
 });
 
-test('eight tabs outlive the server and any three of them that close at once: each has links to more', () => {
+test('keeps a room of eight tabs connected after losing the server and three tabs at once', () => {
   for (let seed = 1; seed <= 12; seed += 1) {
     const room = createRoom(4);
     for (let i = 0; i < 8; i += 1) room.open(idOf(100 * seed + i));
@@ -214,7 +217,7 @@ test('eight tabs outlive the server and any three of them that close at once: ea
   }
 });
 
-test('a tab whose last neighbour has closed comes to rest, and hears whoever comes next', () => {
+test("stops searching after a tab's last neighbour closes and receives from the next tab to join", () => {
   const room = createRoom();
   for (const i of [1, 2]) room.open(idOf(i));
   room.list();
@@ -231,7 +234,7 @@ test('a tab whose last neighbour has closed comes to rest, and hears whoever com
   expectNoFault(room.present());
 });
 
-test('a hundred tabs that come at once are joined by few links each, and a word reaches all', () => {
+test('forms a sparse overlay for a hundred tabs that join at once and delivers a broadcast to all', () => {
   const room = createRoom();
   for (let i = 0; i < 100; i += 1) room.open(idOf(i));
   room.list();
@@ -247,7 +250,7 @@ test('a hundred tabs that come at once are joined by few links each, and a word 
   expectNoFault(tabs);
 });
 
-test('where it takes seconds to set up a link, the overlay comes to rest all the same: who waits for one tries no other', () => {
+test('stabilises the overlay even when setting up a link takes seconds', () => {
   const room = createRoom();
   room.world.relay.delayMs = () => 1_500;
   for (let i = 0; i < 24; i += 1) {
@@ -258,12 +261,12 @@ test('where it takes seconds to set up a link, the overlay comes to rest all the
   room.advance(60_000);
   const before = room.world.network.connections.length;
   room.advance(60_000);
-  // Both ends count. Who has one neighbour too few asks a few others, ever more rarely.
+  // Both ends of a connection are counted. A tab that is one neighbour short asks a few others, with backoff.
   expect(room.world.network.connections.length - before).toBeLessThanOrEqual(48);
   expectNoFault(room.present());
 });
 
-test('where links take different times to come up, no part of the room is left with an overlay of its own', () => {
+test('does not split the overlay when links take different times to come up', () => {
   for (let seed = 1; seed <= 6; seed += 1) {
     const room = createRoom();
     let signals = 0;
@@ -286,7 +289,7 @@ test('where links take different times to come up, no part of the room is left w
   }
 });
 
-test('a removed tab has no place in the overlay: it hears nothing, and nothing goes by way of it', () => {
+test('excludes a removed tab from the overlay, so that it neither receives nor forwards broadcasts', () => {
   const room = createRoom();
   for (let i = 0; i < 20; i += 1) room.open(idOf(i));
   room.list();
@@ -305,7 +308,7 @@ test('a removed tab has no place in the overlay: it hears nothing, and nothing g
   expect(from.plane.overlay.wished.has(gone)).toBe(false);
 });
 
-test('what a tab says before it has a neighbour is heard once it has one', () => {
+test('delivers a broadcast that was sent before the tab had a neighbour', () => {
   const room = createRoom();
   const [first, second] = [room.open(idOf(1)), room.open(idOf(2))];
   const serial = room.flash(first);

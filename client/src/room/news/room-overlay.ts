@@ -8,22 +8,23 @@ import {
 import { type Delivery, type Effect, isDelivery, type NodeId, type ProcessEvent } from '@quorate/shared/core';
 import type { OverlayPage } from './page.js';
 
-/** The longest payload of one broadcast, in bytes. */
+/** Maximum payload size of one room broadcast, in bytes. */
 export const payloadBytesMax = 64 * 1024;
 
-/** Broadcasts that wait for a neighbour; the oldest goes first. */
+/** Maximum number of broadcasts queued while there is no neighbour. The oldest is dropped first. */
 const waitingMax = 64;
 /**
- * A second copy takes its link out of the tree. Where forty speak at once, the copies of all their broadcasts would take out every link to
- * some tabs, again and again. Those of one broadcast leave a whole tree: so only one in so many counts.
+ * In Plumtree, a duplicate prunes its link from the tree. When forty tabs broadcast at once, their duplicates
+ * would repeatedly prune every link to some tabs. The duplicates of a single broadcast leave the tree intact,
+ * so only one broadcast in this many prunes.
  */
 const prunesOneIn = 32;
 
 /**
- * The paper's views and walks. Times are longer than the lab's: links tell by themselves when they end, setting one up takes
- * seconds on a busy machine, and a page's timers stand still for a second where nobody looks at it. All tabs send over one tree: what
- * would shorten it for one lengthens it for others, so that to optimise it never ends. Digests are the room's own
- * (`anti-entropy.ts`), and traces have keyframes: what was told long ago is not told again.
+ * Gossip options, with the paper's view sizes and walk lengths. Timeouts are longer than in lessons: links
+ * report their own failure, setup takes seconds on a busy machine, and hidden tabs' timers are throttled to
+ * one per second. Tree optimisation is off, because all tabs share one tree and it would never converge.
+ * Anti-entropy is off, because the room has its own (`anti-entropy.ts`) and traces have keyframes.
  */
 const options = parseGossipOptions({
   shuffleMs: 10_000,
@@ -40,34 +41,34 @@ const options = parseGossipOptions({
   payloadBytesMax,
 });
 
-/** The overlay's room: all that it is told by it, and tells it. */
+/** What the gossip overlay needs from its room. */
 export type OverlayRoom = OverlayPage & {
   readonly self: NodeId;
-  /** Whether a tab is there, as far as this one knows. */
+  /** Returns whether a tab is present, as far as this tab knows. */
   readonly isHere: (peer: NodeId) => boolean;
-  /** Other links are wished for than before. */
+  /** Called when the set of links that the overlay requests has changed. */
   readonly onWishes: () => void;
 };
 
 export type RoomOverlayContext = OverlayRoom & {
   readonly send: (to: NodeId, message: GossipMessage) => void;
-  /** Called once for each broadcast of another tab. */
+  /** Called once for each broadcast from another tab. */
   readonly onDelivery: (delivery: Delivery) => void;
 };
 
 /**
- * The room's own gossip: Plumtree over HyParView, the very Process that the lab shows, on the page's clock and the mesh's links.
- * It needs no disk, since its incarnation is given.
+ * The room's gossip overlay: Plumtree over HyParView. It runs the same `Process` that the lessons show, on
+ * the page's clock and the mesh's links. It needs no disk, because its incarnation number is supplied.
  */
 export class RoomOverlay {
-  /** The links that HyParView asks for: its active view, and those whom it asks to come into it. */
+  /** The peers to which HyParView requests links: its active view, and those that it is inviting into it. */
   readonly wished = new Set<NodeId>();
   readonly #context: RoomOverlayContext;
   readonly #process = gossipServer;
   readonly #state;
   readonly #timers = new Map<string, () => void>();
   readonly #events: ProcessEvent<GossipMessage>[] = [];
-  /** Broadcasts that wait for the first neighbour. */
+  /** Broadcasts queued until there is a neighbour. */
   readonly #waiting: Uint8Array<ArrayBuffer>[] = [];
   #isStepping = false;
   #isStopped = false;
@@ -89,15 +90,17 @@ export class RoomOverlay {
     return this.#waiting;
   }
 
-  /** Tells it to every tab, once there is a neighbour. A payload of more than `payloadBytesMax` is none. */
+  /**
+   * Broadcasts a payload to every tab once there is a neighbour. Throws if it exceeds `maxBroadcastBytes`.
+   */
   broadcast(payload: Uint8Array<ArrayBuffer>): void {
-    if (payload.length > payloadBytesMax) throw new RangeError(`a payload of ${payload.length} bytes`);
+    if (payload.length > payloadBytesMax) throw new RangeError(`a payload of ${payload.length} bytes is too large`);
     this.#waiting.push(payload);
     if (this.#waiting.length > waitingMax) this.#waiting.shift();
     this.#tellWaiting();
   }
 
-  /** Whether a broadcast has come before: then it need not be read again. */
+  /** Returns true if this broadcast has already been received, so that it need not be decoded again. */
   has({ message }: Gossip): boolean {
     return hasReceived(this.#state.receipt, message);
   }
@@ -117,7 +120,10 @@ export class RoomOverlay {
       this.#takeEvent({ type: 'propose', now: this.#now(), request: 0, operation: payload });
   }
 
-  /** A tab is there, and no links lead to it: the overlay may have come up in two parts, and looks for it. */
+  /**
+   * Makes the overlay look for a tab that is present but unreachable, in case the overlay formed as two
+   * separate parts.
+   */
   lookFor(peer: NodeId): void {
     if (this.wished.has(peer)) return;
     this.#takeEvent({ type: 'connectFailed', now: this.#now(), peer });
@@ -133,7 +139,10 @@ export class RoomOverlay {
     return this.#context.scheduler.now();
   }
 
-  /** One event after the other: what an effect brings about waits until its step has been carried out whole. */
+  /**
+   * Processes events one at a time. An event caused by an effect waits until all effects of the current step
+   * have been executed.
+   */
   #takeEvent(event: ProcessEvent<GossipMessage>): void {
     if (this.#isStopped) return;
     this.#events.push(event);
@@ -154,14 +163,16 @@ export class RoomOverlay {
       case 'send':
         return send(effect.to, effect.message);
       case 'persist':
-        // The incarnation alone, which no page will claim again.
+        // Only the incarnation number is persisted, and no page will reuse it, so nothing needs to be
+        // written.
         return this.#takeEvent({ type: 'persisted', now: this.#now(), write: effect.write });
       case 'setTimer':
         return this.#setTimer(effect.timer, effect.afterMs);
       case 'cancelTimer':
         return this.#cancelTimer(effect.timer);
       case 'connect':
-        // A link that does not come up may still be on its way; nobody need wait for one to a tab that has gone.
+        // A link to a present tab may still come up, but there is no point in waiting for a tab that has
+        // gone.
         if (!isHere(effect.peer))
           return this.#takeEvent({ type: 'connectFailed', now: this.#now(), peer: effect.peer });
         this.wished.add(effect.peer);
@@ -173,7 +184,7 @@ export class RoomOverlay {
         if (isDelivery(effect.output) && effect.output.origin !== self) onDelivery(effect.output);
         return;
       default:
-        // Answers to `broadcast`, and notes for a trace that nobody keeps.
+        // Replies to `broadcast` and trace notes are not needed here.
         return;
     }
   }

@@ -17,7 +17,7 @@ type Sent = { readonly lane: Lane; readonly frame: Uint8Array };
 const own = 'tab1'.padEnd(26, 'a');
 const other = 'tab2'.padEnd(26, 'a');
 
-/** A plane on a mesh whose frames lie in a list until a test hands them on. */
+/** Creates a control plane on a fake mesh that stores outgoing frames until the test delivers them. */
 function plane(self = own, peer = other, isPartial = true) {
   const sent: Sent[] = [];
   const heard: SystemMessage[] = [];
@@ -74,7 +74,7 @@ function plane(self = own, peer = other, isPartial = true) {
   };
 }
 
-/** Two planes whose overlays have become neighbours, with nothing on its way between them. */
+/** Creates two control planes whose overlays are neighbours, with no frames in flight. */
 function neighbours() {
   const [a, b] = [plane(), plane(other, own)];
   const carry = (): void => {
@@ -94,10 +94,10 @@ const summary = (n: number): News => ({
   touched: {},
 });
 
-test('news that is long goes deflated, and comes in whole and in order', () => {
+test('compresses large broadcasts and delivers them intact and in order', () => {
   const { a, b } = neighbours();
   for (let n = 0; n < 10; n += 1) a.made.spread(summary(n));
-  // Each goes over the link, and as gossip for the tabs beyond it.
+  // Each is sent directly over the link, and also as gossip for the tabs beyond it.
   expect(a.sent).toHaveLength(20);
   for (const { lane, frame } of a.sent) {
     expect(lane).toBe('control');
@@ -107,7 +107,7 @@ test('news that is long goes deflated, and comes in whole and in order', () => {
   expect(b.heard).toEqual(Array.from({ length: 10 }, (_, n) => summary(n)));
 });
 
-test('traces go in bulk, and are not looked at here', () => {
+test('sends traces on the bulk lane without decoding them', () => {
   const { a, b } = neighbours();
   a.made.sendTrace(other, Uint8Array.of(1, 2, 3));
   expect(a.sent.map(({ lane }) => lane)).toEqual(['bulk']);
@@ -115,13 +115,13 @@ test('traces go in bulk, and are not looked at here', () => {
   expect(b.traces).toEqual([Uint8Array.of(1, 2, 3)]);
 });
 
-/** Gossip of a tab that is linked to neither plane, with any payload. */
+/** Builds a gossip frame with the given payload from a tab that is linked to neither plane. */
 function gossipOf(sequence: number, payload: Uint8Array): Uint8Array<ArrayBuffer> {
   const message = { origin: 'tab3'.padEnd(26, 'a'), incarnation: 1, sequence, payload };
   return encodeSystem({ type: 'overlay', message: { type: 'gossip', message, round: 0, isRepair: false } });
 }
 
-test('news that grows without bound, or is no deflated one, is told of, goes no further, and harms no later one', () => {
+test('reports and drops oversized or invalid broadcasts without affecting later ones', () => {
   const { a, b } = neighbours();
   b.receive('control', gossipOf(1_001, deflate(new Uint8Array(5_000_000))));
   b.receive('control', gossipOf(1_002, Uint8Array.of(1, 2, 3)));
@@ -129,14 +129,14 @@ test('news that grows without bound, or is no deflated one, is told of, goes no 
   expect(b.bad).toMatchObject([
     { plane: 'system', code: 'oversized', message: expect.stringContaining('bytes when inflated') },
     { plane: 'system', code: 'malformed' },
-    { plane: 'system', code: 'malformed', message: 'digest is no news' },
+    { plane: 'system', code: 'malformed', message: 'digest cannot be broadcast' },
   ]);
   a.made.spread(summary(0));
   for (const { lane, frame } of a.sent) b.receive(lane, frame);
   expect(b.heard).toEqual([summary(0)]);
 });
 
-test('a neighbour that passes on more than one may is told so, and what it sends beyond is dropped', async () => {
+test('rate-limits a neighbour that forwards too many broadcasts', async () => {
   const { a, b } = neighbours();
   const payload = deflate(encodeSystem({ type: 'wantSummaries' }), eventWords);
   for (let sequence = 1; sequence <= 2_500; sequence += 1) b.receive('control', gossipOf(sequence, payload));
@@ -148,7 +148,7 @@ test('a neighbour that passes on more than one may is told so, and what it sends
   expect(b.heard.at(-1)).toMatchObject({ serial: 9_999 });
 });
 
-test('a repair that nobody asked for, and what is no gossip at all, are refused', () => {
+test('rejects unsolicited repairs and invalid gossip messages', () => {
   const { b } = neighbours();
   const payload = deflate(encodeSystem(summary(0)));
   const message = { origin: own, incarnation: 1, sequence: 1, payload };
@@ -162,7 +162,7 @@ test('a repair that nobody asked for, and what is no gossip at all, are refused'
   expect(b.bad.map(({ code }) => code)).toEqual(['malformed', 'malformed', 'malformed']);
 });
 
-/** The answers to the sender of `frame`: the frames that come back, as a plane of its own reads them. */
+/** Delivers `frame` to a control plane and returns the refusals that its sender receives. */
 function answerTo(lane: Lane, frame: Uint8Array): readonly Refusal[] {
   const receiver = plane();
   const sender = plane(other, own);
@@ -173,14 +173,14 @@ function answerTo(lane: Lane, frame: Uint8Array): readonly Refusal[] {
   return sender.refused;
 }
 
-describe('the sender of something bad', () => {
+describe('refusing invalid messages', () => {
   const cases: readonly [string, Uint8Array, string][] = [
     ['no value', new Uint8Array([0xc1]), 'malformed'],
     ['an unknown message', encodeValue([systemVersion, { type: 'explode' }]), 'malformed'],
     ['an older version', encodeValue([systemVersion - 1, { type: 'wantSummaries' }]), 'wrong-version'],
-    ['a newer version of another form', encodeValue({ version: systemVersion + 1 }), 'wrong-version'],
+    ['a newer version with another format', encodeValue({ version: systemVersion + 1 }), 'wrong-version'],
     [
-      'too long a text',
+      'an oversized string',
       encodeValue([
         systemVersion,
         { type: 'ordered', id: 1, error: 'x'.repeat(valueLimits.stringBytesMax + 1) },
@@ -188,13 +188,13 @@ describe('the sender of something bad', () => {
       'oversized',
     ],
   ];
-  test.each(cases)('is told: %s', (_, frame, code) => {
+  test.each(cases)('sends a refusal for %s', (_, frame, code) => {
     expect(answerTo('control', frame)).toMatchObject([
       { plane: 'system', code, message: expect.stringMatching(/./) },
     ]);
   });
 
-  test('is told what the lab found, too', () => {
+  test('sends a refusal for a violation found by the node', () => {
     const receiver = plane();
     receiver.made.refuse(other, { plane: 'lab', code: 'wrong-version', message: 'reload the tab' });
     const [answer] = receiver.sent;
@@ -204,7 +204,7 @@ describe('the sender of something bad', () => {
     expect(sender.refused).toEqual([{ plane: 'lab', code: 'wrong-version', message: 'reload the tab' }]);
   });
 
-  test('is told only so often, however much it sends, and again later', () => {
+  test('rate-limits refusals to one peer and resumes them later', () => {
     const { receive, sent, bad, clock } = plane();
     for (let i = 0; i < 1_000; i += 1) receive('control', new Uint8Array([0xc1]));
     expect([sent.length, bad.length]).toEqual([5, 5]);
@@ -214,14 +214,14 @@ describe('the sender of something bad', () => {
   });
 });
 
-describe('a refusal', () => {
+describe('receiving refusals', () => {
   test.each([
-    ['of planes and codes to come', encodeRefusal({ plane: 'gossip', code: 'unheard-of', message: 'no' })],
-    ['with more than is known', encodeValue(['refused', 'lab', 'malformed', 'no', { since: 3 }])],
+    ['with an unknown plane and code', encodeRefusal({ plane: 'gossip', code: 'unheard-of', message: 'no' })],
+    ['with extra fields', encodeValue(['refused', 'lab', 'malformed', 'no', { since: 3 }])],
     ['without anything', encodeValue(['refused'])],
-    ['of the wrong types', encodeValue(['refused', 1, {}, [[]]])],
-    ['of endless length', encodeValue(['refused', 'x'.repeat(9_000), 'y'.repeat(9_000), 'z'.repeat(9_000)])],
-  ])('%s is read, cut short, and never answered', (_, frame) => {
+    ['with fields of the wrong type', encodeValue(['refused', 1, {}, [[]]])],
+    ['with very long fields', encodeValue(['refused', 'x'.repeat(9_000), 'y'.repeat(9_000), 'z'.repeat(9_000)])],
+  ])('reads and truncates a refusal %s without replying', (_, frame) => {
     const { receive, sent, bad, refused } = plane();
     receive('control', frame);
     expect([sent, bad]).toEqual([[], []]);
@@ -229,7 +229,7 @@ describe('a refusal', () => {
     expect(JSON.stringify(refused).length).toBeLessThan(500);
   });
 
-  test('is heard only so often of one peer', () => {
+  test('rate-limits the refusals reported from one peer', () => {
     const { receive, refused, accuse } = plane();
     for (let i = 0; i < 100; i += 1) {
       receive('control', encodeRefusal({ plane: 'lab', code: 'malformed', message: '' }));
@@ -239,7 +239,7 @@ describe('a refusal', () => {
   });
 });
 
-test('a tab that is linked to all tells them by itself, and nobody passes it on', () => {
+test('broadcasts directly, without forwarding, when a tab is linked to all others', () => {
   const [a, b] = [plane(own, other, false), plane(other, own, false)];
   a.up();
   b.up();

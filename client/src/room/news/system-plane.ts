@@ -15,26 +15,29 @@ import {
 import { NewsSpread } from './news-spread.js';
 import type { OverlayRoom, RoomOverlay } from './room-overlay.js';
 
-/** The first byte of a bulk frame: traces and snapshots share the lane. */
+/** The first byte of a bulk frame, which distinguishes traces from snapshots on the shared lane. */
 const planeOfTrace = 0;
 const planeOfLab = 1;
 
 export type SystemListener = {
-  /** `from`: the origin. It is authenticated if it is linked to this tab; otherwise it is what the gossip claims. */
+  /**
+   * Called for each control message. `from` is its origin, which is authenticated only if it is linked to
+   * this tab; otherwise it is what the gossip claims.
+   */
   onMessage(from: NodeId, message: SystemMessage): void;
   onLabFrame(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean): void;
   onTraceFrame(from: NodeId, frame: Uint8Array<ArrayBuffer>): void;
   onPeer(peer: NodeId, up: boolean, left: boolean): void;
-  /** A peer sent something that was dropped, and was told; called only so often for each peer. */
+  /** Called when a peer's message was dropped and the peer was notified. Rate-limited per peer. */
   onBadMessage(from: NodeId, refusal: Refusal): void;
-  /** A peer says that it dropped something that this tab sent; called only so often for each peer. */
+  /** Called when a peer reports that it dropped a message from this tab. Rate-limited per peer. */
   onRefused(by: NodeId, refusal: Refusal): void;
 };
 
 export type SystemPlaneOptions = OverlayRoom & {
-  /** Whether a tab was removed from the room: then it has no place in the overlay. */
+  /** Returns whether a tab was removed from the room. Removed tabs are excluded from the overlay. */
   readonly isRemoved: (node: NodeId) => boolean;
-  /** Some tab is there to which this one has no link. */
+  /** Returns true if some present tab has no link to this one. */
   readonly isPartial: () => boolean;
 };
 
@@ -45,9 +48,9 @@ function withPlane(plane: number, frame: Uint8Array): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/** Carries the room's own messages, and the lab's frames, over the links there are. */
+/** Carries the room's control messages, and the nodes' data frames, over the mesh's links. */
 export class SystemPlane {
-  /** Tabs to which this one has an open link. */
+  /** The tabs to which this tab has an open link. */
   readonly peers = new Set<NodeId>();
   readonly #mesh: Mesh;
   readonly #listener: SystemListener;
@@ -83,7 +86,7 @@ export class SystemPlane {
         listener.onPeer(peer, false, reason === 'left');
       },
       onFrame: (peer, lane, frame) => this.#takeFrame(peer, lane, frame),
-      // The mesh has told the peer by itself.
+      // The mesh has already notified the peer.
       onViolation: (peer, { code, message }) => this.#report(peer, { plane: 'link', code, message }),
       onAccused: (peer, code) => this.#takeRefusal(peer, { plane: 'link', code, message: '' }),
     });
@@ -93,7 +96,7 @@ export class SystemPlane {
     return this.#news.overlay;
   }
 
-  /** Tells a peer that something it sent was dropped, and reports it; both only so often. */
+  /** Notifies a peer that one of its messages was dropped and reports that locally. Both are rate-limited. */
   refuse(to: NodeId, refusal: Refusal): void {
     if (this.#report(to, refusal)) this.#mesh.send(to, 'control', encodeRefusal(refusal));
   }
@@ -108,13 +111,13 @@ export class SystemPlane {
     if (this.#refused.spend(by, this.#options.scheduler.now())) this.#listener.onRefused(by, refusal);
   }
 
-  /** To one that is linked, or nobody. */
+  /** Sends a message to a linked tab. It is dropped if there is no link. */
   send(to: NodeId, message: SystemMessage): SendOutcome {
     // A full lane loses messages. The next digest repairs the document and the records; other senders check the outcome.
     return this.#mesh.send(to, 'control', encodeSystem(message));
   }
 
-  /** To every other tab of the room, over as many links as it takes. */
+  /** Broadcasts a message to every other tab in the room, over multiple hops if necessary. */
   spread(message: News): void {
     this.#news.spread(message);
   }
@@ -126,7 +129,9 @@ export class SystemPlane {
       if (type === 'document' || !this.#options.isRemoved(peer)) this.#mesh.send(peer, 'control', frame);
   }
 
-  /** In bulk: it must not go in front of anything. Answers whether it has found room. */
+  /**
+   * Sends a trace frame on the bulk lane, so that it delays nothing else. Returns false if it was dropped.
+   */
   sendTrace(to: NodeId, frame: Uint8Array): boolean {
     const outcome = this.#mesh.send(to, 'bulk', withPlane(planeOfTrace, frame));
     return outcome === 'sent' || outcome === 'queued';
@@ -164,7 +169,10 @@ type ReadFrame =
   | { readonly refusal: Refusal }
   | { readonly error: unknown };
 
-/** Reading alone is tried: what goes wrong with a message that was read is not its sender's doing. */
+/**
+ * Decodes a frame and catches only decoding errors. An error in handling a valid message is not its sender's
+ * fault.
+ */
 function readFrame(encoded: Uint8Array): ReadFrame {
   try {
     const value = decodeValue(encoded);

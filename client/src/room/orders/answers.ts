@@ -12,18 +12,18 @@ export type AnswersContext = {
   readonly kept: KeptAnswers;
   readonly save: (answers: KeptAnswers, done: Done) => void;
   readonly question: () => Question | null;
-  /** Whether a tab is known, and does more than watch. */
+  /** Returns true if a tab is known and is not just an observer. */
   readonly isPerson: (node: NodeId) => boolean;
   readonly isRemoved: (node: NodeId) => boolean;
   readonly change: (change: Change, done: Done) => void;
-  /** To the tab that has asked, and to that one alone. */
+  /** Sends an answer directly to the tab that opened the poll, and to no other. */
   readonly send: (to: NodeId, answer: Answer, done: Done) => void;
-  /** Everybody may know that this tab has answered, not what. */
+  /** Called to publish that this tab has answered, without revealing its choice. */
   readonly onAnswered: (serial: number) => void;
   readonly onChange: () => void;
 };
 
-/** Answers to the question that stands: this tab's own, and where this tab has asked, everybody's. */
+/** Manages the answers to the current poll: this tab's own and, if this tab opened the poll, everyone's. */
 export class Answers {
   readonly #context: AnswersContext;
   #kept: KeptAnswers;
@@ -37,18 +37,21 @@ export class Answers {
     this.#kept = context.kept;
   }
 
-  /** What this tab has chosen; null where it has not. */
+  /** This tab's acknowledged choice, or null if it has not answered. */
   get own(): number | null {
     return this.#known()?.of.find(({ node }) => node === this.#context.self)?.choice ?? null;
   }
 
-  /** The question that this tab has answered last; 0: none. */
+  /** The serial number of the last poll that this tab answered, or 0 if there is none. */
   get lastAnswered(): number {
     const { question, of } = this.#kept;
     return of.some(({ node }) => node === this.#context.self) ? question : 0;
   }
 
-  /** How many have chosen each, and had before they talked; null where this tab has not asked. */
+  /**
+   * Returns the number of answers for each choice, now and before the discussion. Returns null unless this
+   * tab opened the poll.
+   */
   counts(): { readonly first: number[] | null; readonly last: number[] } | null {
     const question = this.#context.question();
     if (question?.by !== this.#context.self) return null;
@@ -60,7 +63,7 @@ export class Answers {
     return { first: beforeDiscussion && count(beforeDiscussion), last: count(of) };
   }
 
-  /** Corrects a revealed result after a tab was removed or readmitted, if this tab has asked the question. */
+  /** Corrects a revealed result after a tab was removed or readmitted, if this tab opened the poll. */
   correctResult(): void {
     const question = this.#context.question();
     const counts = this.#known() && this.counts();
@@ -72,8 +75,9 @@ export class Answers {
   }
 
   /**
-   * Answers the question. The answer is stored and retried until the asking tab acknowledges it, also across a reload.
-   * `done` receives null once it is acknowledged or replaced by a newer choice, and `no-question` if the poll closes first.
+   * Answers the poll. The answer is stored and retried until the poll's owner acknowledges it, even across a
+   * reload. `done` receives null once it is acknowledged or replaced by a newer choice, and `no-question` if
+   * the poll closes first.
    */
   answer(choice: number, done: Done): void {
     const question = this.#context.question();
@@ -85,7 +89,10 @@ export class Answers {
     this.sendPending();
   }
 
-  /** Sends the unacknowledged answer, if any. Call it periodically, and when a link comes up or the question changes. */
+  /**
+   * Sends the unacknowledged answer, if any. Call it periodically, and when a link comes up or the poll
+   * changes.
+   */
   sendPending(): void {
     const { self, send } = this.#context;
     const { question: serial, pending: choice } = this.#kept;
@@ -125,32 +132,32 @@ export class Answers {
     done?.(error);
   }
 
-  /** Takes somebody's answer to what this tab has asked. */
+  /** Handles another tab's answer to the poll that this tab opened. */
   take(from: NodeId, answer: Answer, done: Done): void {
     const question = this.#context.question();
     const refusal = refusalOf(question, answer.serial, answer.choice);
     if (refusal !== null) return done(refusal);
     if (question?.by !== this.#context.self)
-      return done(new QuorateError('no-question', 'Another tab has asked this.'));
+      return done(new QuorateError('no-question', 'Another tab opened this poll.'));
     if (!this.#context.isPerson(from))
-      return done(new QuorateError('watching', 'A page that only watches can’t answer.'));
+      return done(new QuorateError('watching', 'An observer cannot answer.'));
     this.#put(from, answer.choice);
     done(null);
   }
 
-  /** The first answers are in: what people choose from now on they choose after they have talked. */
+  /** Saves the current answers as the first round. Later changes count as made after the discussion. */
   keepFirst(done: Done): void {
     const kept = this.#known() ?? this.#none();
     this.#save({ ...kept, beforeDiscussion: kept.of }, done);
   }
 
-  /** The question as this tab sees it, among these people. */
+  /** Returns this tab's view of the poll, counting participants among the given tabs. */
   info(people: () => readonly TabRecord[]): QuestionInfo | null {
     const question = this.#context.question();
     if (question === null) return null;
     const { outcome, ...rest } = question;
     const asked = people().filter(({ id, watching }) => !watching && id !== question.by);
-    // The asking tab has the answers themselves; other tabs have only the unsigned records.
+    // The poll's owner has the answers themselves; other tabs have only the unsigned records.
     const received = new Set(this.#known()?.of.map(({ node }) => node));
     const hasAnswered = ({ id, answered }: TabRecord): boolean =>
       question.by === this.#context.self ? received.has(id) : answered === question.serial;
@@ -165,7 +172,10 @@ export class Answers {
     };
   }
 
-  /** Nobody waits for the disk: one tab that answers without end would keep all others waiting. */
+  /**
+   * Records an answer without waiting for the disk. Otherwise one tab that answers continuously would block
+   * all others.
+   */
   #put(node: NodeId, choice: number): void {
     const kept = this.#known() ?? this.#none();
     const before = kept.of.find((answer) => answer.node === node);
@@ -180,7 +190,7 @@ export class Answers {
     this.#context.onChange();
   }
 
-  /** Those to an older question are of no use. */
+  /** Returns the stored answers if they belong to the current poll, and null otherwise. */
   #known(): KeptAnswers | null {
     const question = this.#context.question();
     return question !== null && this.#kept.question === question.serial ? this.#kept : null;
@@ -194,13 +204,13 @@ export class Answers {
 const reportSaveError = logFailure('An answer could not be saved to disk');
 
 function closedError(): QuorateError {
-  return new QuorateError('no-question', 'The question closed before your answer was confirmed.');
+  return new QuorateError('no-question', 'The poll closed before your answer was confirmed.');
 }
 
 function refusalOf(question: Question | null, serial: number, choice: number): QuorateError | null {
   if (question === null || question.serial !== serial)
-    return new QuorateError('no-question', 'That question is over.');
-  if (!takesAnswers(question)) return new QuorateError('no-question', 'No more answers are taken.');
+    return new QuorateError('no-question', 'That poll has ended.');
+  if (!takesAnswers(question)) return new QuorateError('no-question', 'The poll no longer accepts answers.');
   return question.choices[choice] === undefined
     ? new QuorateError('bad-options', `Choose one of the ${question.choices.length} answers.`)
     : null;

@@ -8,13 +8,16 @@ const ChoicesSchema = v.pipe(
   v.maxLength(tabsMax),
 );
 
-/** What a tab knows of the answers to one question: its own, or, where it has asked, everybody's. Kept on its own disk, and told to nobody. */
+/**
+ * The answers to one poll that a tab stores on disk: its own or, if it opened the poll, everyone's. They are
+ * never sent to other tabs.
+ */
 export const KeptAnswersSchema = v.object({
   question: CounterSchema,
   of: ChoicesSchema,
   /** The answers as they were before the discussion; null if there has been none. */
   beforeDiscussion: v.optional(v.nullable(ChoicesSchema), null),
-  /** This tab's choice until the asking tab acknowledges it; null if there is none. */
+  /** This tab's choice until the poll's owner acknowledges it; null if there is none. */
   pending: v.optional(v.nullable(CounterSchema), null),
 });
 export type KeptAnswers = v.InferOutput<typeof KeptAnswersSchema>;

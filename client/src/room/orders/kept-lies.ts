@@ -3,21 +3,24 @@ import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { RunIdSchema } from '../document/run-id.js';
 
-/** Lies that this tab knows of, in all runs that the room remembers. */
+/** Maximum number of Byzantine behaviour records that a tab stores, across all runs. */
 export const keptLiesMax = 256;
 
-/** How a node lies in a run: this tab's own by whoever's wish, others by this tab's. */
+/**
+ * One node's Byzantine behaviour in a run. A tab has a record for its own node, whichever tab set it, and for
+ * each other node that it configured.
+ */
 const KeptLieSchema = v.object({
   run: RunIdSchema,
   node: NodeIdSchema,
-  /** The tab that wants it so. */
+  /** The tab that set the behaviour. */
   by: NodeIdSchema,
-  /** Null: it is to tell the truth again, and has yet to hear it. */
+  /** The behaviour. Null means that it was cleared but the node has not confirmed that yet. */
   spec: v.nullable(liarSpecSchema),
 });
 export type KeptLie = v.InferOutput<typeof KeptLieSchema>;
 
-/** Secret liars that a tab knows: kept on its own disk, and told to nobody. */
+/** The secret Byzantine behaviour that a tab knows about. It is stored on the tab's disk and never shared. */
 export const KeptLiesSchema = v.pipe(v.array(KeptLieSchema), v.maxLength(keptLiesMax));
 export type KeptLies = readonly KeptLie[];
 

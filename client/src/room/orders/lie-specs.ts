@@ -4,28 +4,31 @@ import { type LiarSpec, type Strategy, strategiesIn } from '@quorate/shared/faul
 import { QuorateError } from '../../api/error.js';
 import type { RunEntry } from '../document/document.js';
 
-/** Why `node` can't lie so in this run; null where it can. */
+/** Returns an error if `node` cannot use this Byzantine strategy in the run, or null if it can. */
 export function lieProblem(run: RunEntry, node: NodeId, strategy: Strategy): QuorateError | null {
   if (!run.servers.includes(node))
     return new QuorateError(
       'unknown-node',
-      `${node} has no server in that run: there is nothing to lie with.`,
+      `${node} has no server in that run, so it cannot be Byzantine.`,
     );
   const known = strategiesIn(findFacts(run.protocol)?.forgery);
   if (known.includes(strategy)) return null;
   return new QuorateError(
     'bad-fault',
-    `${strategy} means nothing in ${run.protocol}: use ${known.join(', ')}.`,
+    `${run.protocol} does not support the strategy ${strategy}: use ${known.join(', ')}.`,
   );
 }
 
-/** A node's lies and one more, behind them; the plan is the node's, and the newest counts. */
+/**
+ * Returns the spec with one more strategy appended. A node has a single plan, so `plan` replaces the previous
+ * one.
+ */
 export function moreOf(spec: LiarSpec | null, strategy: Strategy, plan: number): LiarSpec {
   const before = spec?.strategies ?? [];
   return { strategies: before.includes(strategy) ? before : [...before, strategy], plan, club: [] };
 }
 
-/** The rest of a node's lies without this one; null for none. */
+/** Returns the spec without this strategy, or null if no strategy remains. */
 export function lessOf(spec: LiarSpec, strategy: Strategy): LiarSpec | null {
   const strategies = spec.strategies.filter((each) => each !== strategy);
   return strategies.length === 0 ? null : { ...spec, strategies };

@@ -18,21 +18,21 @@ const nameOf = (node: string): string => names.get(node) ?? '';
 
 let version: RoomVersion;
 let kept: Map<string, KeptLies>;
-/** How often each tab has written. */
+/** The name of the tab that made each disk write. */
 let writes: string[];
 let told: string[];
-/** The tabs that have received an order. */
+/** The tabs that have received a command. */
 let recipients: string[];
 let tabs: Map<string, Lies>;
-/** Whether somebody is here who signs what students ask for. */
+/** Whether a host or co-host is present to sign the changes that students request. */
 let isSigned: boolean;
-/** Orders to these tabs get lost on the way, and their answers as well. */
+/** Commands to these tabs are lost, and so are their replies. */
 let lost: Set<string>;
 
 const entry = (protocol: 'pbft' | 'raft'): RunEntry => runEntry(protocol, [...names.keys()], { protocol });
 const on = (): RunEntry => {
   const run = version.document.runs.find(({ running }) => running);
-  if (run === undefined) throw new Error('no run is on');
+  if (run === undefined) throw new Error('no run is active');
   return run;
 };
 
@@ -44,7 +44,7 @@ beforeEach(() => {
   for (const who of [host, ada, eve, mia]) sit(who);
 });
 
-/** A tab that is here, with what it has kept. */
+/** Opens a tab with its previously stored state. */
 function sit({ node: self }: Signer): void {
   const away = new QuorateError('unreachable', 'closed');
   tabs.set(
@@ -60,7 +60,7 @@ function sit({ node: self }: Signer): void {
       version: () => version,
       lab: {
         lie: (run, spec) => {
-          const how = spec === null ? 'truth' : `${spec.strategies.join(' ')} ${spec.club.map(nameOf)}`;
+          const how = spec === null ? 'correct' : `${spec.strategies.join(' ')} ${spec.club.map(nameOf)}`;
           told.push(`${nameOf(self)} ${run} ${how}`);
         },
       },
@@ -88,7 +88,7 @@ const at = ({ node }: Signer): Lies => {
   if (found === undefined) throw new Error('that tab is closed');
   return found;
 };
-/** What comes of it: here everything answers at once. */
+/** Runs an operation and returns its outcome. Everything in these tests completes synchronously. */
 const ask = (work: (done: Done) => void): string => {
   let answer = 'no answer';
   work((error) => {
@@ -110,8 +110,8 @@ const seenBy = (who: Signer): string[] =>
         `${nameOf(node)} ${strategy}${revealed ? ', revealed' : ''}${ended ? ', ended' : ''}`,
     );
 
-describe('who lies in secret', () => {
-  test('is known to the liar and to whoever has set it, and to all once it is revealed', () => {
+describe('secret Byzantine behaviour', () => {
+  test('is visible only to the node and the tab that set it until it is revealed', () => {
     expect(lie(host, eve, 'equivocating')).toBe('ok');
     expect(told).toEqual(['eve pbft equivocating eve']);
     expect([host, ada, eve, mia].map(seenBy)).toEqual([['eve equivocating'], [], ['eve equivocating'], []]);
@@ -122,17 +122,17 @@ describe('who lies in secret', () => {
     const all = ['eve equivocating, revealed'];
     expect([host, ada, eve, mia].map(seenBy)).toEqual([all, all, all, all]);
     expect(calm(host)).toBe('ok');
-    expect(told.at(-1)).toBe('eve pbft truth');
+    expect(told.at(-1)).toBe('eve pbft correct');
     const honest = ['eve equivocating, revealed, ended'];
     expect([host, ada, eve, mia].map(seenBy)).toEqual([honest, honest, honest, honest]);
   });
 
-  test('and is honest again may lie again, whoever has ended it: of that the others know nothing', () => {
+  test('is secret again when a revealed strategy is ended and then re-enabled', () => {
     lie(eve, eve, 'equivocating');
     reveal(eve, eve);
     isSigned = false;
     end(eve, eve);
-    // To its own tab at once, whatever the document says.
+    // The node's own tab sees the change immediately, whatever the document says.
     expect(seenBy(eve)).toEqual(['eve equivocating, revealed, ended']);
     expect(seenBy(mia)).toEqual(['eve equivocating, revealed']);
     isSigned = true;
@@ -146,7 +146,7 @@ describe('who lies in secret', () => {
     expect(seenBy(mia)).toEqual(['eve equivocating, revealed']);
   });
 
-  test('of its own wish can be ended by the host in one of its ways, once they are revealed', () => {
+  test("lets the host end one of a student's own strategies once they are revealed", () => {
     lie(eve, eve, 'silent');
     lie(eve, eve, 'replay');
     expect(end(host, eve, 'silent')).toBe('bad-fault');
@@ -157,15 +157,15 @@ describe('who lies in secret', () => {
     expect(told.at(-1)).toBe('eve pbft replay random eve');
   });
 
-  test('is made honest by the host’s calm, though the host knows nothing of it', () => {
+  test("is ended by the host's endAll even if the host does not know about it", () => {
     lie(eve, eve, 'silent');
     lie(ada, mia, 'random');
     told = [];
     expect(calm(host)).toBe('ok');
-    expect(told).toEqual(['eve pbft truth', 'mia pbft truth']);
+    expect(told).toEqual(['eve pbft correct', 'mia pbft correct']);
   });
 
-  test('is revealed by a co-host, and by the liar itself; of the honest there is nothing to reveal', () => {
+  test('can be revealed by a co-host or the node itself, but not for a correct node', () => {
     lie(host, eve, 'silent');
     lie(host, mia, 'random');
     reveal(ada, eve);
@@ -178,7 +178,7 @@ describe('who lies in secret', () => {
     ]);
   });
 
-  test('is revealed by what it does, whatever this tab has wished; by the wish where its tab is closed', () => {
+  test("is revealed as the node reports it, or from this tab's record if the node's tab is closed", () => {
     lie(host, eve, 'silent');
     lie(host, mia, 'replay');
     end(ada, eve);
@@ -190,7 +190,7 @@ describe('who lies in secret', () => {
     expect(seenBy(eve)).toEqual(['eve equivocating, revealed', 'mia replay, revealed']);
   });
 
-  test('that lies in another way since it was revealed does so in secret again', () => {
+  test('keeps a strategy secret when it is added after others were revealed', () => {
     lie(host, eve, 'silent');
     reveal(host, eve);
     lie(host, eve, 'random');
@@ -199,8 +199,8 @@ describe('who lies in secret', () => {
   });
 });
 
-describe('a node that is told to lie in several ways', () => {
-  test('does so in all of them, in the order in which it was told, each listed and all revealed together', () => {
+describe('a node with several Byzantine strategies', () => {
+  test('applies them in the order added, lists each one and reveals them together', () => {
     for (const strategy of ['equivocating', 'delaying', 'replay', 'equivocating'] as const)
       lie(host, eve, strategy);
     expect(told.at(-1)).toEqual('eve pbft equivocating delaying replay eve');
@@ -210,22 +210,22 @@ describe('a node that is told to lie in several ways', () => {
     expect(seenBy(mia)).toEqual(all.map((each) => `${each}, revealed`));
   });
 
-  test('can give up one of them, or all', () => {
+  test('can end one strategy or all of them', () => {
     lie(mia, mia, 'silent');
     lie(mia, mia, 'random');
     expect(end(mia, mia, 'silent')).toBe('ok');
     expect(told.at(-1)).toBe('mia pbft random mia');
     expect(end(mia, mia, 'silent')).toBe('bad-fault');
     expect(end(mia, mia)).toBe('ok');
-    expect(told.at(-1)).toBe('mia pbft truth');
+    expect(told.at(-1)).toBe('mia pbft correct');
   });
 });
 
-describe('an order to lie', () => {
+describe('Byzantine commands', () => {
   const clubOf = ({ node }: Signer): readonly string[] =>
     (kept.get(node)?.find((each) => each.node === node)?.spec?.club ?? []).map(nameOf).sort();
 
-  test('to collude takes effect once more than f nodes share a plan, whoever gave the orders', () => {
+  test('activates collusion once more than f nodes share a plan, whichever tabs set it', () => {
     lie(ada, eve, 'colluding');
     lie(host, ada, 'colluding', 2);
     expect(told).toEqual([]);
@@ -234,17 +234,17 @@ describe('an order to lie', () => {
     expect(told).toHaveLength(2);
     told = [];
     end(mia, mia);
-    expect(told).toEqual(['mia pbft truth', 'eve pbft truth']);
+    expect(told).toEqual(['mia pbft correct', 'eve pbft correct']);
   });
 
-  test('to collude reaches no honest student, and the host does not list it', () => {
+  test('sends nothing about collusion to correct students and does not list it for the host', () => {
     lie(eve, eve, 'colluding');
     lie(mia, mia, 'colluding');
     expect(new Set(recipients)).toEqual(new Set(['host', 'eve', 'mia']));
     expect([host, ada].map(seenBy)).toEqual([[], []]);
   });
 
-  test('to collude is registered with a co-host while the host is away, or later if neither is here', () => {
+  test('registers collusion with a co-host while the host is away, or later if neither is present', () => {
     tabs.delete(host.node);
     lie(eve, eve, 'colluding');
     tabs.delete(ada.node);
@@ -255,7 +255,7 @@ describe('an order to lie', () => {
     expect(clubOf(eve)).toEqual(['eve', 'mia']);
   });
 
-  test('to collude survives a reload of the host without interruption, and drops a member that left meanwhile', () => {
+  test('continues collusion across a host reload and drops a member that left meanwhile', () => {
     for (const who of [eve, mia]) lie(who, who, 'colluding');
     told = [];
     sit(host);
@@ -268,69 +268,69 @@ describe('an order to lie', () => {
     expect(clubOf(eve)).toEqual(['eve']);
   });
 
-  describe('to collude ends for the remaining member', () => {
+  describe('ending collusion for the remaining member', () => {
     beforeEach(() => {
       for (const who of [eve, mia]) lie(who, who, 'colluding');
       told = [];
     });
 
-    test('when a lost withdrawal is retried, and the retries stop once it is acknowledged', () => {
+    test('ends it when a lost withdrawal is retried, and stops retrying once that is acknowledged', () => {
       lost.add(host.node);
       end(mia, mia);
       at(mia).refreshCollusion();
       lost.clear();
       at(mia).refreshCollusion();
-      expect(told).toEqual(['mia pbft truth', 'eve pbft truth']);
+      expect(told).toEqual(['mia pbft correct', 'eve pbft correct']);
       recipients = [];
       at(mia).refreshCollusion();
       expect(recipients).toEqual([]);
     });
 
-    test('when the host returns after only a co-host received the withdrawal', () => {
+    test('ends it when the host returns after only a co-host received the withdrawal', () => {
       const hostTab = at(host);
       tabs.delete(host.node);
       end(mia, mia);
       tabs.set(host.node, hostTab);
       at(mia).refreshCollusion();
-      expect(told).toEqual(['mia pbft truth', 'eve pbft truth']);
+      expect(told).toEqual(['mia pbft correct', 'eve pbft correct']);
     });
 
-    test('when its partner reloads before the withdrawal is delivered', () => {
+    test('ends it when the partner reloads before its withdrawal is delivered', () => {
       lost.add(host.node);
       end(mia, mia);
       lost.clear();
       sit(mia);
       at(host).linkUp(mia.node);
-      expect(told).toEqual(['mia pbft truth', 'eve pbft truth']);
+      expect(told).toEqual(['mia pbft correct', 'eve pbft correct']);
     });
 
-    test('when its partner is removed from the room, and resumes after readmission', () => {
+    test('ends it when the partner is removed from the room, and resumes it after readmission', () => {
       version = changed(version, host, { kind: 'remove', node: mia.node });
       lost.add(mia.node);
       at(host).follow(version.document);
-      expect(told).toEqual(['eve pbft truth']);
+      expect(told).toEqual(['eve pbft correct']);
       version = changed(version, host, { kind: 'readmit', node: mia.node });
       lost.clear();
       at(mia).refreshCollusion();
       expect(clubOf(eve)).toEqual(['eve', 'mia']);
     });
 
-    test('when it reports a removed partner to a host that has reloaded', () => {
+    test('ends it when the member reports a removed partner to a host that has reloaded', () => {
       version = changed(version, host, { kind: 'remove', node: mia.node });
       tabs.delete(mia.node);
       sit(host);
       at(eve).refreshCollusion();
-      expect(told).toEqual(['eve pbft truth']);
+      expect(told).toEqual(['eve pbft correct']);
     });
   });
 
-  test('to collude is not registered for a tab without a server, or at a student', () => {
+  test('rejects a collusion registration from a tab without a server, or one sent to a student', () => {
     const order = { kind: 'collude', run: 'pbft', plan: 1, members: [] } as const;
     expect(ask((done) => at(host).obey(person().node, order, done))).toBe('unknown-node');
     expect(ask((done) => at(mia).obey(eve.node, order, done))).toBe('not-host');
   });
 
-  test('is refused where the tab is closed, has no server, or the protocol knows no such lie', () => {
+  test('rejects a command for a closed tab, a node without a server, or an unsupported strategy', () => {
     tabs.delete(mia.node);
     expect(lie(host, mia, 'silent')).toBe('unreachable');
     expect(lie(host, person(), 'silent')).toBe('unknown-node');
@@ -342,7 +342,7 @@ describe('an order to lie', () => {
     expect(told).toEqual(['eve raft silent eve']);
   });
 
-  test('that fails on the way leaves the club without that member', () => {
+  test('leaves a node out of the colluders when the command to it is lost', () => {
     lie(host, eve, 'colluding');
     lost.add(mia.node);
     expect(lie(host, mia, 'colluding')).toBe('unreachable');
@@ -350,7 +350,7 @@ describe('an order to lie', () => {
     expect(seenBy(host)).toEqual(['eve colluding']);
   });
 
-  test('of the host’s a student can’t end, its own it can; another student’s node is not its own', () => {
+  test("lets a student end behaviour that they set, but not the host's or another node's", () => {
     lie(host, eve, 'silent');
     expect([end(eve, eve), lie(eve, eve, 'replay')]).toEqual(['not-allowed', 'not-allowed']);
     expect(at(eve).liars(on())).toMatchObject([{ mayEnd: false }]);
@@ -362,7 +362,7 @@ describe('an order to lie', () => {
     expect(seenBy(host)).toEqual(['eve silent']);
   });
 
-  test('of the host’s outlasts a student’s calm, as does one that a co-host gave who is none any more', () => {
+  test("does not let a student's endAll end behaviour set by the host or a former co-host", () => {
     version = changed(version, host, { kind: 'permit', students: 'everything' });
     lie(host, ada, 'silent');
     lie(ada, mia, 'random');
@@ -374,7 +374,7 @@ describe('an order to lie', () => {
   });
 });
 
-test('a liar that was away hears that it is over, though it has no link to whoever said so', () => {
+test('ends the behaviour of a returning node even without a direct link to it', () => {
   lie(host, eve, 'silent');
   tabs.delete(eve.node);
   expect(end(host, eve)).toBe('ok');
@@ -385,8 +385,8 @@ test('a liar that was away hears that it is over, though it has no link to whoev
   expect(seenBy(eve)).toEqual([]);
 });
 
-describe('of two who tell a node whether to lie the last counts', () => {
-  test('though the other had something to tell it while it was closed', () => {
+describe('conflicting commands from two tabs', () => {
+  test('keeps the latest command over an older one that was queued while the node was away', () => {
     lie(host, eve, 'silent');
     tabs.delete(eve.node);
     expect(end(host, eve)).toBe('ok');
@@ -397,7 +397,7 @@ describe('of two who tell a node whether to lie the last counts', () => {
     expect(kept.get(host.node)).toEqual(noLies);
   });
 
-  test('though the other takes it for a liar still: a new lie does not bring back the old one', () => {
+  test('does not restore an ended strategy when a tab with a stale record adds a new one', () => {
     lie(host, eve, 'silent');
     calm(ada);
     expect(lie(host, eve, 'replay')).toBe('ok');
@@ -408,7 +408,7 @@ describe('of two who tell a node whether to lie the last counts', () => {
     expect([seenBy(eve), seenBy(host)]).toEqual([['eve random'], []]);
   });
 
-  test('and who has been made honest colludes with nobody', () => {
+  test('does not count a node as a colluder after another tab has ended its behaviour', () => {
     lie(host, eve, 'colluding');
     calm(ada);
     lie(host, mia, 'colluding');
@@ -416,7 +416,7 @@ describe('of two who tell a node whether to lie the last counts', () => {
     expect([eve, mia].map(seenBy)).toEqual([[], ['mia colluding']]);
   });
 
-  test('and of a closed tab’s lies, only whoever has set them can end them', () => {
+  test("lets only the tab that set a closed tab's behaviour end it", () => {
     lie(eve, eve, 'silent');
     reveal(eve, eve);
     tabs.delete(eve.node);
@@ -427,7 +427,7 @@ describe('of two who tell a node whether to lie the last counts', () => {
     expect(end(host, eve)).toBe('ok');
   });
 
-  test('and a co-host who is none any more has nothing to tell', () => {
+  test("does not resend a dismissed co-host's commands", () => {
     lie(ada, eve, 'silent');
     tabs.delete(eve.node);
     end(ada, eve);
@@ -440,8 +440,8 @@ describe('of two who tell a node whether to lie the last counts', () => {
   });
 });
 
-describe('on disk', () => {
-  test('each tab that knows of a lie writes it down once', () => {
+describe('persistence of Byzantine behaviour', () => {
+  test('writes to disk once on each tab that knows about the behaviour', () => {
     lie(host, eve, 'silent');
     lie(mia, mia, 'silent');
     expect(writes).toEqual(['eve', 'host', 'mia']);
@@ -449,7 +449,7 @@ describe('on disk', () => {
     expect(writes.slice(3).sort()).toEqual(['eve', 'mia']);
   });
 
-  test('a liar that is closed lies on when it is back, and its host still knows', () => {
+  test('restores the behaviour on both the node and the host after a reload', () => {
     lie(host, eve, 'equivocating');
     told = [];
     sit(eve);
@@ -458,7 +458,7 @@ describe('on disk', () => {
     expect([seenBy(host), seenBy(eve)]).toEqual([['eve equivocating'], ['eve equivocating']]);
   });
 
-  test('what a closed tab was to hear it hears when it is back, also after the host has reloaded', () => {
+  test('delivers a pending command when a closed tab returns, even after the host has reloaded', () => {
     lie(host, eve, 'colluding');
     lie(host, mia, 'colluding');
     tabs.delete(eve.node);
@@ -472,7 +472,7 @@ describe('on disk', () => {
     expect(kept.get(host.node)).toEqual(noLies);
   });
 
-  test('a lie ends with its run', () => {
+  test('deletes the behaviour when its run ends', () => {
     lie(host, eve, 'silent');
     reveal(host, eve);
     version = changed(version, host, { kind: 'stop', run: 'pbft' });

@@ -14,7 +14,7 @@ import { CollusionRegistry, type Registration } from './collusion-registry.js';
 import { type KeptLie, type KeptLies, keptLiesMax } from './kept-lies.js';
 import { activeSpec, collusionPlan, isSameSpec, lessOf, lieProblem, moreOf } from './lie-specs.js';
 
-/** Changes of who lies that wait for their turn. */
+/** Maximum number of queued changes to Byzantine behaviour. */
 const waitingMax = 64;
 
 export type LiesContext = {
@@ -22,28 +22,29 @@ export type LiesContext = {
   readonly kept: KeptLies;
   readonly save: (lies: KeptLies, done: Done) => void;
   readonly version: () => RoomVersion | null;
-  /** Null where the page only watches. */
+  /** This tab's node, or null if the page only observes. */
   readonly lab: Pick<Lab, 'lie'> | null;
   readonly isHere: (node: NodeId) => boolean;
   readonly change: (change: Change, done: Done) => void;
-  /** To another tab, and to that one alone. */
+  /** Sends a command directly to another tab, and to no other. */
   readonly order: (node: NodeId, order: LieOrder, done: Done) => void;
   readonly onChange: () => void;
 };
 
 /**
- * Secret liars that this tab knows: its own node, and those that it has told to lie. How a node lies that node alone is sure of: what
- * it was told last counts, whoever has told it.
+ * Manages the secret Byzantine behaviour that this tab knows about: its own node's, and that of the nodes it
+ * has configured. Each node is the authority on its own behaviour, and the last command that it received
+ * wins.
  */
 export class Lies {
   readonly #context: LiesContext;
-  /** One for each node and run. */
+  /** One record for each node and run. */
   #lies: KeptLies;
   readonly #changing = new InOrder(waitingMax);
   #isRecanting = false;
-  /** Nodes that may not have heard what this tab has told them. */
+  /** Nodes that may not have received this tab's last command. */
   readonly #away: Set<NodeId>;
-  /** The lies that were saved last, as text. */
+  /** The most recently saved records, as JSON. */
   #saved: string;
   /** Runs in which the host has not acknowledged this node's withdrawal from collusion. The symbol identifies the latest withdrawal. */
   readonly #withdrawals = new Map<RunId, symbol>();
@@ -62,7 +63,9 @@ export class Lies {
     return this.#context.version()?.document ?? null;
   }
 
-  /** Whether this tab may end and reveal the lies of others: as host or co-host. */
+  /**
+   * True if this tab is the host or a co-host, and so may end and reveal other nodes' Byzantine behaviour.
+   */
   get #isDirecting(): boolean {
     return roleOf(this.#context.version(), this.#context.self) !== 'student';
   }
@@ -75,7 +78,10 @@ export class Lies {
     return this.#lieOf(run, this.#context.self)?.spec?.strategies ?? [];
   }
 
-  /** The nodes that lie in a run by this tab's wish, and how; its own only where nobody else wants it so. */
+  /**
+   * Returns the Byzantine behaviour that this tab has set in a run, by node. It includes this tab's node only
+   * if this tab set its behaviour.
+   */
   #wished(run: RunId): Map<NodeId, LiarSpec> {
     return new Map(
       this.#lies.flatMap(({ by, node, spec, ...lie }) =>
@@ -84,12 +90,12 @@ export class Lies {
     );
   }
 
-  /** Whether this tab was the last to tell a node how to lie, as far as it knows. */
+  /** Returns true if, as far as this tab knows, it was the last to set the node's behaviour. */
   #hasSet(run: RunId, node: NodeId): boolean {
     return this.#lieOf(run, node)?.by === this.#context.self;
   }
 
-  /** Puts it in the place of what was known of that node and run. */
+  /** Stores a record, replacing any for the same node and run. */
   #put(lie: KeptLie): void {
     this.#forget(lie);
     this.#lies = [...this.#lies, lie].slice(-keptLiesMax);
@@ -99,13 +105,16 @@ export class Lies {
     this.#lies = this.#lies.filter((lie) => lie.run !== run || lie.node !== node);
   }
 
-  /** Whether this tab may make its own node tell the truth: not where the host has made it lie. */
+  /**
+   * Returns true if this tab may end its own node's Byzantine behaviour. A student cannot end what the host
+   * has set.
+   */
   #mayEndOwn(run: RunId): boolean {
     const { self } = this.#context;
     return (this.#lieOf(run, self)?.by ?? self) === self || this.#isDirecting;
   }
 
-  /** The liars that this tab may know, in one run. */
+  /** Returns the Byzantine nodes in a run that this tab is allowed to know about. */
   liars({ id, revealed }: RunEntry): readonly LiarInfo[] {
     const { self } = this.#context;
     const own = this.#ownLies(id);
@@ -114,7 +123,7 @@ export class Lies {
     const mayEnd = (node: NodeId): boolean => (node === self ? this.#mayEndOwn(id) : this.#isDirecting);
     const told = revealed.map((liar) => {
       const { node, strategy } = liar;
-      // This tab knows before the document does that its own node has stopped lying.
+      // This tab knows that its own node has stopped before the document says so.
       const ended = liar.ended || (node === self && !own.includes(strategy));
       return { node, strategy, revealed: true, ended, mayEnd: !ended && mayEnd(node) };
     });
@@ -129,7 +138,7 @@ export class Lies {
     ];
   }
 
-  /** Carries out another tab's order about this node's lies. */
+  /** Executes another tab's command about this node's Byzantine behaviour. */
   obey(by: NodeId, order: LieOrder, done: Done): void {
     this.#obey(by, order, (error) => {
       if (error === null && (order.kind === 'lie' || order.kind === 'colluders')) this.#save(done);
@@ -140,28 +149,28 @@ export class Lies {
   #obey(by: NodeId, order: LieOrder, done: Done): void {
     const { self, change } = this.#context;
     const run = runOn(this.#document, order.run);
-    if (run === null) return done(new QuorateError('not-running', 'That run is not on here.'));
+    if (run === null) return done(new QuorateError('not-running', 'That run is not active in this tab.'));
     if (order.kind === 'collude') return this.#acceptRegistration(run, by, order, done);
     if (order.kind === 'colluders') return this.#acceptColluders(run, order, done);
     const own = this.#lieOf(run.id, self)?.spec ?? null;
     if (order.kind === 'reveal') {
       if (own === null)
-        return done(new QuorateError('bad-fault', `As far as this tab knows, ${self} does not lie.`));
+        return done(new QuorateError('bad-fault', `As far as this tab knows, ${self} is not Byzantine.`));
       return change({ kind: 'reveal', run: run.id, node: self, strategies: own.strategies }, done);
     }
     const { spec, amends } = order;
     if (amends && this.#lieOf(run.id, self)?.by !== by)
-      return done(new QuorateError('bad-fault', `Somebody else has told ${self} since whether to lie.`));
+      return done(new QuorateError('bad-fault', `Another tab has since changed the Byzantine behaviour of ${self}.`));
     for (const strategy of spec?.strategies ?? []) {
       const problem = lieProblem(run, self, strategy);
       if (problem !== null) return done(problem);
     }
     if (by === self && !this.#mayEndOwn(run.id))
-      return done(new QuorateError('not-allowed', 'Host or co-host made this node lie, and can end it.'));
+      return done(new QuorateError('not-allowed', 'The host or a co-host made this node Byzantine, and only they can end it.'));
     const isSamePlan = collusionPlan(own) === collusionPlan(spec);
     const club = own !== null && isSamePlan ? own.club : [self];
     this.#setOwn(run, by, spec === null ? null : { ...spec, club });
-    // Another tab that gave this order tells everybody by itself.
+    // If another tab sent the command, that tab updates the document itself.
     if (by === self) this.#recantOwn();
     if (isSamePlan) return done(null);
     if (collusionPlan(spec) === null) this.#withdrawals.set(run.id, Symbol());
@@ -181,7 +190,10 @@ export class Lies {
     else this.#put({ run: run.id, node: self, by, spec });
   }
 
-  /** Reports this node's collusion to the registry, if a tab that runs one is here. `refreshCollusion` retries after a failure. */
+  /**
+   * Reports this node's collusion to the registry, if a tab that runs one is present. `refreshCollusion`
+   * retries after a failure.
+   */
   #register(run: RunEntry, settled: () => void): void {
     const { self, isHere } = this.#context;
     const version = this.#context.version();
@@ -235,7 +247,7 @@ export class Lies {
     else this.#context.order(node, order, done);
   }
 
-  /** Takes back what everybody was told of this node's lies and is true no more. */
+  /** Updates the document for this node's revealed strategies that have since ended. */
   #recantOwn(): void {
     if (this.#isRecanting) return;
     const { self } = this.#context;
@@ -244,12 +256,15 @@ export class Lies {
     this.#isRecanting = true;
     this.#recant(run.id, self, this.#disproved(run.id, self), (error) => {
       this.#isRecanting = false;
-      // Another lie may have ended meanwhile. Where nobody is here who could sign it, the next link or document asks again.
+      // Another strategy may have ended meanwhile. If no signer is present, the next link or document version
+      // triggers a retry.
       if (error === null) this.#recantOwn();
     });
   }
 
-  /** The ways in which a node lies by the document, and as far as this tab knows does no more. */
+  /**
+   * Returns the strategies that the document lists as active for a node but that this tab knows have ended.
+   */
   #disproved(run: RunId, node: NodeId): readonly Strategy[] {
     const lies = this.#lieOf(run, node)?.spec?.strategies ?? [];
     const revealed = runOn(this.#document, run)?.revealed ?? [];
@@ -260,25 +275,25 @@ export class Lies {
 
   #recant(run: RunId, node: NodeId, strategies: readonly Strategy[], done: Done): void {
     this.#context.change({ kind: 'recant', run, node, strategies: [...strategies] }, (error) => {
-      if (error !== null) console.warn(`Nobody was told that ${node} is honest: ${error.message}`);
+      if (error !== null) console.warn(`Could not announce that ${node} is no longer Byzantine: ${error.message}`);
       done(error);
     });
   }
 
-  /** Makes a node lie in one more way. */
+  /** Adds a Byzantine strategy to a node. */
   add(run: RunEntry, node: NodeId, strategy: Strategy, plan: number, done: Done): void {
     const { self, isHere } = this.#context;
     const problem = this.#refusal(node) ?? lieProblem(run, node, strategy);
     if (problem !== null) return done(problem);
     if (node !== self && !isHere(node))
-      return done(new QuorateError('unreachable', `${node} is not here: is its tab closed? Open it again.`));
+      return done(new QuorateError('unreachable', `${node} is not present. If its tab is closed, open it again.`));
     const add = (ended: Done): void => {
       const [before, amends] = [this.#specOf(run, node), this.#hasSet(run.id, node)];
       this.#set(run.id, node, moreOf(before, strategy, plan), amends, (error) => {
         if (error === null) return this.#save(ended);
-        // The node forgot what this tab had told it: the new lie stands alone.
+        // The node no longer has what this tab set earlier, so retry with only the new strategy.
         if (amends && error.code === 'bad-fault') return add(ended);
-        // It may have heard it all the same, and is to forget it.
+        // The node may have received the command despite the error, so roll it back.
         this.#set(run.id, node, before, true, () => this.#save(() => ended(error)));
       });
     };
@@ -286,8 +301,8 @@ export class Lies {
   }
 
   /**
-   * Ends one way in which a node lies, or all of them where none is named. Who is away hears it when it is back, if this tab has made it
-   * lie.
+   * Ends one of a node's Byzantine strategies, or all of them if `strategy` is null. If the node is away and
+   * this tab set its behaviour, the command is resent when it returns.
    */
   end(run: RunEntry, node: NodeId, strategy: Strategy | null, done: Done): void {
     const refusal = this.#refusal(node);
@@ -299,14 +314,17 @@ export class Lies {
       const left = spec === null || strategy === null ? null : lessOf(spec, strategy);
       this.#set(run.id, node, left, hasSet && strategy !== null, (error) => {
         const isAway = error?.code === 'unreachable';
-        // Later it would count for nothing.
+        // Do not resend later: the node would reject an amendment from this tab.
         if (isAway && !hasSet) this.#forget({ run: run.id, node });
         this.#save((failed) => ended(isAway && hasSet ? failed : (error ?? failed)));
       });
     });
   }
 
-  /** Ends all lies in a run that this tab may end, those of which it knows nothing included; of who is away, those that it has set. */
+  /**
+   * Ends all Byzantine behaviour in a run that this tab may end, including any that it does not know about.
+   * For absent nodes, it ends only what this tab has set.
+   */
   endAll(run: RunEntry, done: Done): void {
     const { self } = this.#context;
     const nodes = run.servers.filter((node) => (node === self ? this.#mayEndOwn(run.id) : this.#isDirecting));
@@ -321,25 +339,26 @@ export class Lies {
       });
   }
 
-  /** Tells everybody how a node lies. */
+  /** Makes a node's Byzantine behaviour public. */
   reveal(run: RunEntry, node: NodeId, done: Done): void {
     const { self, isHere, change, order } = this.#context;
     const refusal = this.#refusal(node);
     if (refusal !== null) return done(refusal);
-    // An earlier order to this node may still be on its way.
+    // Queue this, because an earlier command to the node may still be in flight.
     this.#inTurn(done, (ended) => {
       const spec = this.#specOf(run, node);
       const reveal = { kind: 'reveal', run: run.id } as const;
       if (node === self) this.#obey(self, reveal, ended);
-      // Only the liar is sure of what it does. Of one that is away this tab tells what it knows.
+      // Only the node knows its behaviour for certain. If it is away, reveal what this tab knows.
       else if (isHere(node) || spec === null) order(node, reveal, ended);
       else change({ ...reveal, node, strategies: spec.strategies }, ended);
     });
   }
 
   /**
-   * A tab is linked again: somebody may be here now who can sign. It hears once more what this tab has told it, for it may have missed
-   * something; and this tab hears whether that still counts.
+   * Handles a link coming up. Retries pending document updates, since a signer may now be present. Also
+   * resends this tab's commands to the peer, which may have missed them; its reply shows whether they still
+   * apply.
    */
   linkUp(node: NodeId): void {
     this.#recantOwn();
@@ -353,13 +372,16 @@ export class Lies {
         this.#tell(lie, true, () => this.#save(reported));
   }
 
-  /** Looks who of those that were away is back, perhaps without a link to this tab: `linkUp` is for those that have one. */
+  /**
+   * Resends commands to absent nodes that have returned. This covers nodes without a direct link, for which
+   * `linkUp` is not called.
+   */
   tellReturned(): void {
     for (const node of [...this.#away])
       if (this.#context.isHere(node) && this.#away.delete(node)) this.linkUp(node);
   }
 
-  /** The room document is another one: who lied in a run that has ended is honest again. */
+  /** Applies a new room document, discarding the Byzantine behaviour of runs that have ended. */
   follow({ runs, removed }: RoomDocument): void {
     this.#recantOwn();
     this.#registry.retain(runs.filter(({ running }) => running));
@@ -375,13 +397,13 @@ export class Lies {
 
   #refusal(node: NodeId): QuorateError | null {
     const { lab, version, self } = this.#context;
-    if (lab === null) return new QuorateError('watching', 'This page only watches: it has no node.');
+    if (lab === null) return new QuorateError('watching', 'This page is only an observer and has no node.');
     const code = lieRefusal(version(), self, node);
     if (code === null) return null;
     const why =
       node === self
-        ? 'The host lets nobody make their own node lie.'
-        : 'Only host and co-hosts decide whether others lie, and reveal it.';
+        ? 'The host does not allow students to make their own node Byzantine.'
+        : 'Only the host and co-hosts can make other nodes Byzantine or reveal them.';
     return new QuorateError(code, why);
   }
 
@@ -392,10 +414,13 @@ export class Lies {
         done(error);
       }),
     );
-    if (!isTaken) done(new QuorateError('busy', 'Too many changes of who lies wait. Try again.'));
+    if (!isTaken) done(new QuorateError('busy', 'Too many changes to Byzantine behaviour are queued. Try again.'));
   }
 
-  /** How a node lies: this tab's own, and what it has told others; of what others have set, host and co-hosts go by what was revealed. */
+  /**
+   * Returns a node's Byzantine behaviour as far as this tab knows it. If another tab set it, the host and
+   * co-hosts use what has been revealed.
+   */
   #specOf({ id, revealed }: RunEntry, node: NodeId): LiarSpec | null {
     const known = this.#lieOf(id, node)?.spec ?? null;
     if (known !== null || node === this.#context.self || !this.#isDirecting) return known;
@@ -404,15 +429,18 @@ export class Lies {
   }
 
   /**
-   * Sends a node its Byzantine behaviour and passes on the node's reply. An order that `amends` this tab's previous one is accepted only
-   * if no other tab has sent one since.
+   * Sends a node its Byzantine behaviour and passes on the node's reply. A command that `amends` this tab's
+   * previous one is accepted only if no other tab has sent one since.
    */
   #set(run: RunId, node: NodeId, spec: LiarSpec | null, amends: boolean, done: Done): void {
     this.#tell({ run, node, by: this.#context.self, spec }, amends, done);
     this.#context.onChange();
   }
 
-  /** Tells a node what this tab wishes of it, and keeps that until the node says that it is over; answers what it says. */
+  /**
+   * Sends a record to its node and passes on the reply. The record is kept until the node confirms that it
+   * has ended or no longer applies.
+   */
   #tell(lie: KeptLie, amends: boolean, done: Done): void {
     const { run, node, spec } = lie;
     const order = { kind: 'lie', run, spec, amends } as const;
@@ -421,7 +449,7 @@ export class Lies {
     this.#context.order(node, order, (error) => {
       if (error?.code === 'unreachable') this.#away.add(node);
       const isOver = error === null ? spec === null : error.code === 'bad-fault';
-      // Another wish may have taken its place meanwhile.
+      // A newer record may have replaced this one meanwhile.
       const isNewest = this.#lies.includes(lie);
       if (isOver && isNewest) this.#forget(lie);
       const disproved = error === null && isNewest ? this.#disproved(run, node) : [];
@@ -441,5 +469,5 @@ export class Lies {
 }
 
 const reported: Done = (error) => {
-  if (error !== null) console.error('Who lies could not be kept on disk:', error);
+  if (error !== null) console.error('Byzantine behaviour could not be saved to disk:', error);
 };

@@ -13,19 +13,19 @@ import type { Done } from '../tools/done.js';
 import { Orders } from './orders.js';
 
 const [host, ada, eve, mia] = [person(), person(), person(), person()];
-/** Ada is co-host. */
+/** A version in which Ada is a co-host. */
 const base = changed(open(host), host, { kind: 'appoint', node: ada.node });
 
 type Tab = {
   readonly orders: Orders;
   readonly document: SharedDocument;
   readonly done: string[];
-  /** Messages that it has sent, in order. */
+  /** The messages that the tab has sent, in order. */
   readonly said: SystemMessage[];
 };
 
 let tabs: Map<string, Tab>;
-/** The cluster's answer to a node that has asked for something; null: none yet. */
+/** The cluster's reply to a node's request. Null leaves the request pending. */
 let agreement: RequestAnswer | 'crashed' | null;
 let agree: (answer: RequestAnswer | 'crashed') => void;
 beforeEach(() => {
@@ -33,7 +33,7 @@ beforeEach(() => {
   agreement = { ok: true, result: new Uint8Array() };
 });
 
-/** A tab that is linked to all that there are; everything is heard at once. */
+/** Opens a tab that is linked to all others. Messages are delivered immediately. */
 function sit(signer: Signer, version: RoomVersion, check: Verify = verify): Tab {
   const self = signer.node;
   const [done, said]: [string[], SystemMessage[]] = [[], []];
@@ -130,8 +130,8 @@ const order = (by: Tab, { node }: Signer, action: OrderAction): string =>
   ask((done) => by.orders.order(node, action, done));
 const change = (by: Tab, what: Change): string => ask((done) => by.orders.change(what, done));
 
-describe('a tab that may', () => {
-  test('has the host, or a co-host while the host is away, change the room', () => {
+describe('commands from a permitted tab', () => {
+  test('has a change signed by the host, or by a co-host while the host is away', () => {
     const version = permit('everything');
     const student = sit(eve, version);
     expect(change(student, { kind: 'pace', pace: 0.5 })).toBe('unreachable');
@@ -143,7 +143,7 @@ describe('a tab that may', () => {
     expect(student.document.version).toMatchObject({ signer: host.node, document: { pace: 0.25 } });
   });
 
-  test('crashes and restarts another’s node, in that order', () => {
+  test("crashes and then restarts another tab's node", () => {
     const other = sit(eve, base);
     const first = sit(host, base);
     expect([order(first, eve, 'crash'), order(first, eve, 'restart')]).toEqual(['ok', 'ok']);
@@ -151,36 +151,36 @@ describe('a tab that may', () => {
   });
 });
 
-describe('an order to lie', () => {
+describe('Byzantine commands', () => {
   const spec = { strategies: ['silent'], plan: 1, club: [] } as const;
   const lie: LieOrder = { kind: 'lie', run: 'r', spec, amends: false };
 
-  test('is given by host and co-hosts, and by nobody else to another, though students may do everything', () => {
+  test('lets only the host and co-hosts target another node, even if students have full permissions', () => {
     const version = permit('everything');
     const [liar, first, second, student] = [eve, host, ada, mia].map((who) => sit(who, version));
-    if (!liar || !first || !second || !student) throw new Error('four tabs sit here');
+    if (!liar || !first || !second || !student) throw new Error('expected four tabs');
     expect(order(first, eve, lie)).toBe('ok');
     expect(order(second, eve, { kind: 'reveal', run: 'r' })).toBe('ok');
     expect(liar.done).toEqual([`lie by ${host.node}`, `reveal by ${ada.node}`]);
     expect(order(student, eve, lie)).toBe('not-host');
     expect(order(student, mia, lie)).toBe('ok');
     expect(student.done).toEqual([`lie by ${mia.node}`]);
-    // It came to its tab, and to no other.
+    // The command reached only its target.
     expect([first.done, second.done]).toEqual([[], []]);
   });
 
-  test('is refused of one’s own node where students may do nothing', () => {
+  test("rejects a student's command to their own node when students have no permissions", () => {
     const student = sit(eve, permit('nothing'));
     expect(order(student, eve, lie)).toBe('not-allowed');
     expect(student.done).toEqual([]);
   });
 });
 
-describe('a group of which one is no part', () => {
+describe('requests to a group from outside it', () => {
   const transfer = (to: string) =>
     ({ kind: 'control', run: 'r', action: { kind: 'transferLeadership', to } }) as const;
 
-  test('is asked through one that takes part, and its answer comes back', () => {
+  test('sends a control request through a member and returns its result', () => {
     const other = sit(eve, base);
     const first = sit(host, base);
     expect(order(first, eve, transfer(eve.node))).toBe('ok');
@@ -189,19 +189,19 @@ describe('a group of which one is no part', () => {
     expect(order(first, eve, transfer(eve.node))).toBe('not-transferred');
   });
 
-  test('is given a command through one that takes part', () => {
+  test('submits a store command through a member', () => {
     const other = sit(eve, base);
     const read = { kind: 'read', operation: new Uint8Array(7) } as const;
     expect(order(sit(host, base), eve, { kind: 'control', run: 'r', action: read })).toBe('ok');
     expect(other.done).toEqual(['read r 7']);
   });
 
-  test('is asked by whoever drives the lab alone', () => {
+  test('rejects a request from a tab that may not control the cluster', () => {
     sit(eve, base);
     expect(order(sit(mia, base), eve, transfer(mia.node))).toBe('not-host');
   });
 
-  test('that can’t agree keeps no crash waiting', () => {
+  test('does not delay a crash behind a request that the group cannot complete', () => {
     const other = sit(eve, base);
     const first = sit(host, base);
     agreement = null;
@@ -216,8 +216,8 @@ describe('a group of which one is no part', () => {
   });
 });
 
-describe('the tab that decides', () => {
-  /** The answer to `giver` for an order that its own screen would not let it give. */
+describe('the receiving tab', () => {
+  /** Returns the reply to a command from `sender` that bypasses the sender's own permission check. */
   const answerTo = (decider: Tab, giver: Signer, given: Order): string => {
     decider.orders.receive(giver.node, { type: 'order', id: 5, order: given });
     const answer = decider.said.at(-1);
@@ -225,7 +225,7 @@ describe('the tab that decides', () => {
   };
   const crash: Order = { type: 'node', action: 'crash' };
 
-  test('asks again whether who asks may', () => {
+  test("checks the sender's permissions again", () => {
     const decider = sit(host, base);
     const orders: Order[] = [
       crash,
@@ -238,7 +238,7 @@ describe('the tab that decides', () => {
     expect(answerTo(decider, ada, crash)).toBe('ok');
   });
 
-  test('judges an order by the version that came just before it, once that is checked', () => {
+  test('checks a command against the document version that arrived just before it, once that is verified', () => {
     const checks: (() => void)[] = [];
     const decider = sit(host, base, (...given) => checks.push(() => verify(...given)));
     decider.document.offer(eve.node, permit('everything').signed);
@@ -251,7 +251,7 @@ describe('the tab that decides', () => {
     ]);
   });
 
-  test('takes from a student no order to lie, and of its own node alone that it lies', () => {
+  test("rejects a student's Byzantine commands and lets them reveal only their own node", () => {
     const decider = sit(host, base);
     const revealed = (node: string): Order => ({
       type: 'change',
@@ -264,7 +264,7 @@ describe('the tab that decides', () => {
       revealed(ada.node),
     ] as const)
       expect(answerTo(decider, eve, given)).toBe('not-host');
-    // It may, and there is no such run.
+    // The student is permitted, but there is no such run.
     expect(answerTo(decider, eve, revealed(eve.node))).toBe('not-running');
     expect(decider.done).toEqual([]);
   });

@@ -25,13 +25,13 @@ import { Unanswered } from './unanswered.js';
 
 const stepSentences = {
   crashed: 'This node has crashed.',
-  'not-paused': 'The lab runs. Pause it first.',
-  'nothing-waits': 'No such message or timer waits there any more.',
-  'not-first': 'Another message of the same sender comes first: channels keep their order.',
+  'not-paused': 'The run is not paused. Pause it first.',
+  'nothing-waits': 'That message or timer is no longer pending at the node.',
+  'not-first': 'An earlier message from the same sender must be delivered first, because channels are FIFO.',
 } as const;
 /** Maximum number of commands in progress per sending tab. */
 const underWayMax = 64;
-/** Interval at which a reply that a full link has refused is sent again. Real ms. */
+/** The interval, in real ms, for resending a reply that a full link has refused. */
 const replyRetryMs = 250;
 
 export type OrdersContext = {
@@ -41,23 +41,23 @@ export type OrdersContext = {
   readonly plane: Pick<SystemPlane, 'send'>;
   readonly links: Pick<RoomLinks, 'isHere' | 'withLink' | 'askServers'>;
   readonly roster: Pick<Roster, 'get'>;
-  /** Null where the page only watches. */
+  /** This tab's node, or null if the page only observes. */
   readonly lab: Lab | null;
-  /** Carries out what this node is told of lies, by itself or another. */
+  /** Executes a command about this node's Byzantine behaviour, from this tab or another. */
   readonly lie: (by: NodeId, order: LieOrder, done: Done) => void;
-  /** Takes an answer to what this tab has asked. */
+  /** Handles an answer to the poll that this tab opened. */
   readonly take: (from: NodeId, answer: Answer, done: Done) => void;
-  /** The run that this tab takes part in; null without one. */
+  /** Returns the run that this tab takes part in, or null if there is none. */
   readonly run: () => RunId | null;
-  /** The lab was started again. */
+  /** Called after the node has been restarted. */
   readonly onRestart: () => void;
 };
 
 type Received = Extract<SystemMessage, { type: 'order' | 'ordered' }>;
 
 /**
- * Orders to other tabs, and theirs to this one. The link to a tab vouches for who asks; whether they may is looked at before an
- * order leaves, and once more at the tab that carries it out.
+ * Sends remote commands to other tabs and executes theirs. The link authenticates the sender. Permissions are
+ * checked before a command is sent, and again by the tab that executes it.
  */
 export class Orders {
   readonly #context: OrdersContext;
@@ -68,51 +68,55 @@ export class Orders {
   constructor(context: OrdersContext) {
     this.#context = context;
     this.#unanswered = new Unanswered(context.scheduler, (to, id, order) => {
-      // In a large room news goes other ways than orders, and may come later.
+      // Send the document first. In a large room, broadcasts take other routes than commands and may arrive
+      // later.
       const document = context.document.version?.signed ?? null;
       context.plane.send(to, { type: 'news', document, tabs: [], wantsBack: false });
       return context.plane.send(to, { type: 'order', id, order });
     });
   }
 
-  /** Changes the room document: host and co-hosts sign by themselves, others ask one of them, where they may. */
+  /**
+   * Changes the room document. The host and co-hosts sign it themselves; other permitted tabs ask one of them
+   * to.
+   */
   change(change: Change, done: Done): void {
     const { self, document, links, lab } = this.#context;
     const { version } = document;
     const refusal = changeRefusal(version, self, change);
     if (refusal !== null || version === null) return done(notTheHost(refusal ?? 'not-host'));
-    if (lab === null) return done(new QuorateError('watching', 'This page only watches.'));
+    if (lab === null) return done(new QuorateError('watching', 'This page is only an observer.'));
     if (roleOf(version, self) !== 'student') return document.change(change, self, done);
     const decider = [version.document.host, ...version.charter.coHosts].find((id) => links.isHere(id));
     if (decider === undefined)
-      return done(new QuorateError('unreachable', 'Neither the host nor a co-host is here to sign this.'));
+      return done(new QuorateError('unreachable', 'Neither the host nor a co-host is present to sign this change.'));
     this.#give(decider, { type: 'change', change }, (error) => {
-      // Its new version came before its answer, and may still be being checked.
+      // The new version arrived before the reply and may still be being verified.
       if (error === null) document.settled(() => done(null));
       else done(error);
     });
   }
 
-  /** Has something done to a node, this tab's own or another's, where this tab may. */
+  /** Performs an action on a node, either this tab's or another's, if this tab is permitted to. */
   order(node: NodeId, action: OrderAction, done: Done): void {
     const { self, links, roster } = this.#context;
     const refusal = this.#refusal(self, node, action);
     if (refusal !== null) return done(refusal);
     if (node === self) return this.#obey(self, action, done);
     if (roster.get(node) === undefined)
-      return done(new QuorateError('unknown-node', `There is no tab ${node} here.`));
+      return done(new QuorateError('unknown-node', `There is no tab ${node} in this room.`));
     if (!links.isHere(node))
-      return done(new QuorateError('unreachable', `${node} is not here: is its tab closed? Open it again.`));
+      return done(new QuorateError('unreachable', `${node} is not present. If its tab is closed, open it again.`));
     this.#give(node, { type: 'node', action }, done);
   }
 
-  /** Answers the question of another tab. */
+  /** Sends a poll answer to the tab that opened the poll. */
   answer(to: NodeId, answer: Answer, done: Done): void {
     if (this.#context.links.isHere(to)) return this.#give(to, { type: 'answer', answer }, done);
-    done(new QuorateError('unreachable', 'The tab that asked the question is not connected.'));
+    done(new QuorateError('unreachable', 'The tab that opened the poll is not connected.'));
   }
 
-  /** Takes an order of a linked tab, or its answer to one of this tab's. */
+  /** Handles a command from a linked tab, or its reply to one of this tab's commands. */
   receive(from: NodeId, message: Received): void {
     if (message.type === 'ordered') return this.#unanswered.answer(from, message.id, message.error);
     const { plane, scheduler } = this.#context;
@@ -123,7 +127,7 @@ export class Orders {
         error: error === null ? null : { code: error.code, message: error.message.slice(0, 512) },
       });
     if ((this.#underWay.get(from) ?? 0) >= underWayMax) {
-      reply(new QuorateError('busy', 'This tab has too many orders to carry out. Try again.'));
+      reply(new QuorateError('busy', 'This tab has too many commands in progress. Try again.'));
       return;
     }
     this.#countUnderWay(from, 1);
@@ -132,11 +136,12 @@ export class Orders {
       if (reply(error) === 'overflow') scheduler.after(replyRetryMs, () => carriedOut(error));
       else this.#countUnderWay(from, -1);
     };
-    // The version that gives them the right, or begins the run, may have come just before, and is still being checked.
+    // The version that grants the permission or starts the run may have just arrived and still be being
+    // verified.
     this.#context.document.settled(() => this.#carryOut(from, message.order, carriedOut));
   }
 
-  /** The link to a tab is gone: its orders won't be answered. */
+  /** Fails the pending commands to a tab whose link has gone down. */
   linkLost(peer: NodeId): void {
     this.#unanswered.linkLost(peer);
   }
@@ -163,9 +168,9 @@ export class Orders {
 
   #refusal(by: NodeId, target: NodeId, action: OrderAction): QuorateError | null {
     const { version } = this.#context.document;
-    // Any server may register its own collusion. `Lies` checks the sender against the run.
+    // Any server may register its own collusion. `ByzantineController` checks the sender against the run.
     if (isLieOrder(action) && action.kind === 'collude') return null;
-    // What a node says for its owner, and what it lies, are host's and co-hosts' alone to decide for others.
+    // Only the host and co-hosts may submit commands as another node or make it Byzantine.
     const code =
       isLieOrder(action) || isCommand(action)
         ? lieRefusal(version, by, target)
@@ -176,16 +181,16 @@ export class Orders {
     const what = wordOf(action);
     const why =
       code === 'question-stands'
-        ? 'The class is being asked something: wait until it is answered.'
+        ? 'A poll is in progress. Wait until its outcome is revealed.'
         : by === target
-          ? `The host lets nobody ${what} their own node.`
-          : `Only host and co-hosts can ${what} another tab's node.`;
+          ? `The host does not allow students to ${what} their own node.`
+          : `Only the host and co-hosts can ${what} another tab's node.`;
     return new QuorateError(code, why);
   }
 
   #obey(by: NodeId, action: OrderAction, done: Done): void {
     const { lab, links, lie, run, onRestart } = this.#context;
-    if (lab === null) return done(new QuorateError('watching', 'This page only watches: it has no node.'));
+    if (lab === null) return done(new QuorateError('watching', 'This page is only an observer and has no node.'));
     if (isLieOrder(action)) return lie(by, action, done);
     if (typeof action === 'object' && action.kind === 'control') {
       links.askServers();
@@ -215,9 +220,9 @@ function isCommand(action: OrderAction): boolean {
   return typeof action === 'object' && action.kind === 'control' && 'operation' in action.action;
 }
 
-/** The verb for a refusal: what somebody may not do to a node. */
+/** Returns the verb phrase that describes an action in a permission error. */
 function wordOf(action: OrderAction): string {
   if (typeof action === 'string') return action;
-  if (isLieOrder(action)) return action.kind === 'reveal' ? 'reveal' : 'tell lies through';
-  return action.kind === 'control' ? 'ask through' : 'step';
+  if (isLieOrder(action)) return action.kind === 'reveal' ? 'reveal' : 'set Byzantine behaviour on';
+  return action.kind === 'control' ? 'send requests through' : 'step';
 }

@@ -24,8 +24,8 @@ const give = (to: string, order = crash): number => {
   return sent.at(-1)?.id ?? 0;
 };
 
-describe('an order', () => {
-  test('goes to its node, and is done when that node says so', () => {
+describe('PendingCommands', () => {
+  test("sends a command and completes it once, on the recipient's reply", () => {
     const id = give('n1');
     expect(sent).toMatchObject([{ to: 'n1', order: crash }]);
     orders.answer('n2', id, { code: 'watching', message: 'not mine' });
@@ -36,7 +36,7 @@ describe('an order', () => {
     expect(answers).toEqual(['done']);
   });
 
-  test('fails with what the node answered, when its link goes down, or when no answer comes', () => {
+  test('fails a command on an error reply, a lost link or a timeout', () => {
     orders.answer('n1', give('n1', { type: 'node', action: 'restart' }), {
       code: 'watching',
       message: 'No node.',
@@ -48,11 +48,11 @@ describe('an order', () => {
     expect(answers).toEqual([
       'watching: restart at n1: No node.',
       'unreachable: crash at n1: its link is down.',
-      'unreachable: crash at n1: the tab did not answer.',
+      'unreachable: crash at n1: the tab did not reply.',
     ]);
   });
 
-  test('to ask a group for something waits as long as the group takes', () => {
+  test('waits without a timeout for a request to a group', () => {
     const action = { kind: 'control', run: 'r', action: { kind: 'transferLeadership', to: 'n1' } } as const;
     const id = give('n1', { type: 'node', action });
     clock.advance(600_000);
@@ -60,7 +60,7 @@ describe('an order', () => {
     expect(answers).toEqual(['done']);
   });
 
-  test('is refused when too many await a reply from the same tab', () => {
+  test('rejects a command when too many await a reply from the same tab', () => {
     for (let i = 0; i < 257; i += 1) give('n1');
     expect([sent.length, answers.length, answers[0]]).toEqual([256, 1, expect.stringContaining('busy')]);
     give('n2');

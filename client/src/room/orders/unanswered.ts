@@ -5,15 +5,15 @@ import type { Scheduler, SendOutcome } from '../../mesh/index.js';
 import { type Order, type OrderAction, takesItsTime } from '../news/order.js';
 import type { Done } from '../tools/done.js';
 
-/** A node that has not answered an order by then will not. Real ms. */
+/** How long to wait for the reply to a remote command, in real ms. */
 const answerWithinMs = 5_000;
 /** Maximum number of commands awaiting a reply, per recipient: a tab that never replies must not block commands to others. */
 const ordersMax = 256;
 
-/** Why an order was not carried out, as it travels. */
+/** The error in the reply to a failed remote command, in its wire format. */
 export type OrderError = { readonly code: QuorateErrorCode; readonly message: string };
 
-/** The orders that this tab has given to others: each is answered, or given up. */
+/** Tracks the remote commands that this tab has sent until each one is answered or fails. */
 export class Unanswered {
   readonly #scheduler: Pick<Scheduler, 'after'>;
   readonly #send: (to: NodeId, id: number, order: Order) => SendOutcome;
@@ -31,10 +31,10 @@ export class Unanswered {
     this.#send = send;
   }
 
-  /** Orders `to`, which is linked, to do something; answers with what it says, or `unreachable` when no answer comes. */
+  /** Sends a command to a linked tab. Calls `done` with its reply, or with `unreachable` if none arrives. */
   give(to: NodeId, order: Order, done: Done): void {
     if ([...this.#waiting.values()].filter((order) => order.to === to).length >= ordersMax)
-      return done(new QuorateError('busy', 'Too many orders wait for an answer. Try again in a moment.'));
+      return done(new QuorateError('busy', 'Too many commands are waiting for a reply. Try again in a moment.'));
     this.#lastId += 1;
     const id = this.#lastId;
     const settle = (error: OrderError | null): void => {
@@ -43,21 +43,21 @@ export class Unanswered {
       done(error === null ? null : new QuorateError(error.code, `${whatOf(order)} ${to}: ${error.message}`));
     };
     this.#waiting.set(id, { to, settle });
-    // A group may answer slowly, at its own pace. The node that was asked gives up in time.
+    // A group may reply slowly at low speed, so such commands rely on the receiving node's own timeout.
     const cancel = takesItsTime(order)
       ? null
-      : this.#scheduler.after(answerWithinMs, () => settle(unreachable('the tab did not answer')));
+      : this.#scheduler.after(answerWithinMs, () => settle(unreachable('the tab did not reply')));
     if (this.#send(to, id, order) === 'overflow')
       settle({ code: 'busy', message: 'the link to it is congested. Try again in a moment.' });
   }
 
-  /** A tab has said what came of an order. */
+  /** Handles a tab's reply to a command. */
   answer(from: NodeId, id: number, error: OrderError | null): void {
     const waiting = this.#waiting.get(id);
     if (waiting?.to === from) waiting.settle(error);
   }
 
-  /** The link to a tab is gone: its orders won't be answered. */
+  /** Fails the pending commands to a tab whose link has gone down. */
   linkLost(peer: NodeId): void {
     for (const { to, settle } of [...this.#waiting.values()])
       if (to === peer) settle(unreachable('its link is down'));
@@ -66,7 +66,7 @@ export class Unanswered {
 
 function whatOf(order: Order): string {
   if (order.type === 'node') return `${nameOf(order.action)} at`;
-  return `${order.type === 'change' ? order.change.kind : 'answer'}, asked of`;
+  return `${order.type === 'change' ? order.change.kind : 'answer'} sent to`;
 }
 
 function nameOf(action: OrderAction): string {

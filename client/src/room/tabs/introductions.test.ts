@@ -11,7 +11,7 @@ function introductions() {
   return { made, clock, said };
 }
 
-test('a tab that is with the host gives up the server when the host says so, and takes it again', () => {
+test('disconnects from the server when the host stops signaling and reconnects when it resumes', () => {
   const { made, said } = introductions();
   made.updateConnection(false, true);
   expect(said).toEqual([]);
@@ -21,7 +21,7 @@ test('a tab that is with the host gives up the server when the host says so, and
   expect(said).toEqual([false, true]);
 });
 
-test('a tab that has just been opened keeps the server until it has found the host', () => {
+test('keeps a newly opened tab connected to the server until it has found the host', () => {
   const { made, clock, said } = introductions();
   made.updateConnection(true, false);
   clock.nowMs += 10 * alonePatienceMs;
@@ -31,7 +31,7 @@ test('a tab that has just been opened keeps the server until it has found the ho
   expect(said).toEqual([false]);
 });
 
-test('who has lost the host takes the server again after a while, not at once, and gives it up when they have met', () => {
+test('reconnects to the server some time after losing the host and disconnects again once the host is back', () => {
   const { made, clock, said } = introductions();
   made.updateConnection(true, true);
   clock.nowMs += alonePatienceMs - 1;
@@ -44,7 +44,7 @@ test('who has lost the host takes the server again after a while, not at once, a
   expect(said).toEqual([false, true, false]);
 });
 
-test('a tab with a relayed link keeps its connection while introductions are stopped', () => {
+test('keeps a tab with a relayed link connected while signaling is stopped', () => {
   const document = { host: 'host', introductions: false, ended: false };
   const isStopped = (state: 'direct' | 'relayed'): boolean =>
     standing(document, new Map([['host', { state }]]), { isHere: () => true }).isStopped;

@@ -4,12 +4,16 @@ import type { LinkInfo } from '../../mesh/index.js';
 import type { RoomDocument } from '../document/document.js';
 import type { RoomLinks } from './room-links.js';
 
-/** Without the host for so long, a tab is introduced again: nobody else could take it up, and the host may be looking for it. Real ms. */
+/**
+ * A tab that has lost the host for this many real ms reconnects to the signaling server. Only the host could
+ * resume signaling, and it may be looking for this tab.
+ */
 export const alonePatienceMs = 15_000;
 
 /**
- * Whether this tab keeps its connection to the signaling server. While the host has introductions stopped it does without,
- * unless it has lost sight of the host, or of everybody: then only the server can bring them together again.
+ * Decides whether this tab stays connected to the signaling server. While the host has stopped signaling, the
+ * tab disconnects. It reconnects if it loses the host or all its links, because only the server can then
+ * bring the tabs back together.
  */
 export class Introductions {
   readonly #connect: (wanted: boolean) => void;
@@ -23,8 +27,8 @@ export class Introductions {
   }
 
   /**
-   * Looks anew: called when something has changed, and now and then. `isStopped`: the room document says so.
-   * `isTogether`: this tab is linked to others, and the host is among those who are here.
+   * Re-evaluates the connection. Call it on changes and periodically. `isStopped` means that the room
+   * document has stopped signaling. `isWithHost` means that this tab has links and the host is present.
    */
   updateConnection(isStopped: boolean, isTogether: boolean): void {
     const nowMs = this.#nowMs();
@@ -36,7 +40,7 @@ export class Introductions {
   }
 }
 
-/** What `updateConnection` takes, from the room's document and this tab's links. */
+/** Computes the arguments of `updateConnection` from the room document and this tab's links. */
 export function standing(
   document: Pick<RoomDocument, 'host' | 'introductions' | 'ended'> | null,
   links: ReadonlyMap<NodeId, Pick<LinkInfo, 'state'>>,
@@ -45,10 +49,12 @@ export function standing(
   if (document === null) return { isStopped: false, isTogether: false };
   const { host, introductions, ended } = document;
   const states = [...links.values()].map(({ state }) => state);
-  // A page that was frozen, or whose machine is gone, leaves a silent link: its node may be here on another page.
+  // A frozen page or a vanished machine leaves a silent link, while its node may have returned on another
+  // page.
   const isSeen = tabs.isHere(host) && links.get(host)?.state !== 'silent';
   return {
-    // Once the room has ended, newcomers are to be told so. A relayed link would end with the connection.
+    // Stay connected after the room ends, so that newcomers learn of that. A relayed link needs the
+    // connection too.
     isStopped: !introductions && !ended && !states.includes('relayed'),
     isTogether: isSeen && states.some(isLinkPath),
   };

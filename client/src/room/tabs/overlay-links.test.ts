@@ -5,7 +5,7 @@ import { fullMeshMax, OverlayOrMesh } from './overlay-links.js';
 const tabsOf = (count: number): NodeId[] =>
   Array.from({ length: count }, (_, i) => `tab${i}`.padEnd(26, 'a'));
 
-/** Links lead to all who are there. */
+/** Returns the chosen neighbours when every present tab is reachable. */
 const neighboursOf = (links: OverlayOrMesh, tabs: readonly NodeId[]) => links.neighbours(tabs, new Set(tabs));
 
 function linksOf(wished: readonly NodeId[] = [], isAlone = false) {
@@ -16,22 +16,22 @@ function linksOf(wished: readonly NodeId[] = [], isAlone = false) {
   return { self, overlay, lookedFor, links: new OverlayOrMesh(self, 'maple-otter-42', overlay) };
 }
 
-describe('a tab is to be linked', () => {
-  test('to all of twelve tabs, and to whom the overlay asks for beyond', () => {
+describe('RoomTopology', () => {
+  test("links to every tab in a room of up to twelve and to the overlay's peers in a larger one", () => {
     const [, first = '', second = ''] = tabsOf(3);
     const { links } = linksOf([first, second]);
     expect(neighboursOf(links, tabsOf(fullMeshMax))).toEqual(new Set(tabsOf(fullMeshMax).slice(1)));
     expect(neighboursOf(links, tabsOf(fullMeshMax + 1))).toEqual(new Set([first, second]));
   });
 
-  test('to all of fewer tabs where it is told so', () => {
+  test('honours a lower full mesh limit', () => {
     const { self, overlay } = linksOf(tabsOf(2).slice(1));
     const links = new OverlayOrMesh(self, 'room', overlay, 4);
     const sizes = [4, 5, 4, 3].map((count) => neighboursOf(links, tabsOf(count)).size);
     expect(sizes).toEqual([3, 1, 1, 2]);
   });
 
-  test('to two contacts while the overlay has no neighbour, each by other ones', () => {
+  test('links to two contacts while the overlay has no neighbour, spreading them evenly across tabs', () => {
     const tabs = tabsOf(40);
     const asked = new Map<NodeId, number>();
     for (const self of tabs) {
@@ -44,7 +44,7 @@ describe('a tab is to be linked', () => {
     expect([...asked.values()]).toEqual(Array.from({ length: 40 }, () => 2));
   });
 
-  test('to a contact that no links lead to: the overlay looks for it, once until it is found', () => {
+  test('asks the overlay to look for an unreachable contact once until it is found', () => {
     const { links, lookedFor } = linksOf(tabsOf(6).slice(1));
     const tabs = tabsOf(40);
     for (let i = 0; i < 3; i += 1) links.neighbours(tabs, new Set(tabsOf(6)));
@@ -56,7 +56,7 @@ describe('a tab is to be linked', () => {
     expect(lookedFor).toHaveLength(2 * before);
   });
 
-  test('without flapping where one tab comes and goes at the bound', () => {
+  test('does not flap when one tab joins and leaves at the full mesh limit', () => {
     const { links } = linksOf(tabsOf(6).slice(1));
     const sizes = [12, 13, 12, 13, 10, 9, 10, 12].map((count) => neighboursOf(links, tabsOf(count)).size);
     expect(sizes).toEqual([11, 5, 5, 5, 5, 8, 9, 11]);

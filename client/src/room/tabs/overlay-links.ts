@@ -1,24 +1,29 @@
 import { compareIds, type NodeId } from '@quorate/shared/core';
 import { hashText } from '../tools/hash.js';
 
-/** Up to so many tabs, each is linked to each, unless a tab's address says otherwise. */
+/** Rooms of up to this many tabs form a full mesh, unless a URL parameter overrides the limit. */
 export const fullMeshMax = 12;
-/** A room that has outgrown the full mesh goes back to it only when it is clearly smaller: its links must not flap. */
+/**
+ * A room that has outgrown the full mesh returns to it only at this fraction of the limit, so that links do
+ * not flap.
+ */
 const fullAgainShare = 3 / 4;
 
-/** The links that the overlay (HyParView) asks for. */
+/** The part of the HyParView overlay that determines which links a tab needs. */
 export type OverlayWishes = {
-  /** The links to its neighbours, and to those whom it asks to be one. */
+  /** The overlay's neighbours, and the peers that it is inviting to become neighbours. */
   readonly wished: ReadonlySet<NodeId>;
-  /** It has no neighbour: it needs a contact, by which it can join. */
+  /** True if the overlay has no neighbour and needs a contact through which to join. */
   readonly isAlone: boolean;
-  /** Looks for a tab that is there, but to which no links lead. */
+  /** Makes the overlay look for a tab that is present but unreachable. */
   lookFor(peer: NodeId): void;
 };
 
 /**
- * The links that keep the room's tabs joined, so that news reaches them all. All of a small room. In a larger one those that the overlay asks for, and, while it has none, two contacts: who comes next to this
- * tab, and before it, in an order of all tabs that is drawn from the room's code, so that not all newcomers ask the same.
+ * Chooses the links that keep the room connected so that broadcasts reach every tab. A small room is a full
+ * mesh, and a larger one uses the links that the overlay requests. A tab with no neighbour links to two
+ * contacts: its successor and predecessor in an order derived from the room code, which spreads newcomers
+ * across tabs.
  */
 export class OverlayOrMesh {
   readonly #self: NodeId;
@@ -26,7 +31,7 @@ export class OverlayOrMesh {
   readonly #overlay: OverlayWishes;
   readonly #fullMax: number;
   #isFull = true;
-  /** Contacts that the overlay was told to look for. */
+  /** The contacts that the overlay has been asked to look for. */
   #apart: ReadonlySet<NodeId> = new Set();
 
   constructor(self: NodeId, seed: string, overlay: OverlayWishes, fullMax = fullMeshMax) {
@@ -36,7 +41,10 @@ export class OverlayOrMesh {
     this.#overlay = overlay;
   }
 
-  /** The neighbours of this tab among those present, itself included in them or not. `joined`: those to whom links lead. */
+  /**
+   * Returns the tabs that this tab should link to. `present` may or may not include this tab, and `joined`
+   * lists the tabs that are reachable over links.
+   */
   neighbours(present: Iterable<NodeId>, joined: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
     const tabs = new Set(present).add(this.#self);
     this.#isFull = tabs.size <= this.#fullMax * (this.#isFull ? 1 : fullAgainShare);
@@ -48,7 +56,10 @@ export class OverlayOrMesh {
     return chosen;
   }
 
-  /** If the overlay has come up in two parts, some tab has its contact in the other part. */
+  /**
+   * Searches for unreachable contacts. If the overlay has split in two, some tab's contact is in the other
+   * part.
+   */
   #lookFor(apart: readonly NodeId[]): void {
     const before = this.#apart;
     this.#apart = new Set(apart);

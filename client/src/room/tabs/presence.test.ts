@@ -32,7 +32,7 @@ function presence(tabCount = 2) {
   return { made, told, clock };
 }
 
-test('its own words that come back are no news; a stamp of an earlier life that is higher is outdone', () => {
+test('ignores its own echoed record and republishes above a higher stamp from an earlier page load', () => {
   const { made, told, clock } = presence();
   made.write({});
   clock.advance(10_000);
@@ -48,7 +48,7 @@ test('its own words that come back are no news; a stamp of an earlier life that 
   expect(told[1]?.stamp).toBeGreaterThan(own.stamp + 60_000);
 });
 
-test('what somebody shows on the walls is believed of their own tab alone, whoever passes it on', () => {
+test('accepts projector settings only from the tab that the record describes', () => {
   const { made } = presence();
   made.write({});
   const [own] = made.told();
@@ -64,7 +64,7 @@ test('what somebody shows on the walls is believed of their own tab alone, whoev
   expect(shown()).toEqual(replayed);
 });
 
-test('changes go out together, and in a large room more of them', () => {
+test('batches record changes for longer in a large room', () => {
   const { made, told, clock } = presence(40);
   made.write({});
   clock.advance(900);

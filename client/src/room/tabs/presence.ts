@@ -7,41 +7,47 @@ import type { RoomVersion, SignedDocument } from '../document/signed.js';
 import { Roster, type TabRecord, tabsMax } from './roster.js';
 import { uniqueNames } from './unique-names.js';
 
-/** Changes of one's own record within this time go out together. Real ms. */
+/** Changes to this tab's record within this many real ms are broadcast together. */
 const recordEveryMs = 150;
-/** So many ms for each tab of a large room: while forty meet, each has a new link all the time, and all would hear of each. */
+/**
+ * The batching delay per tab in a large room. While forty tabs connect, their links change constantly and
+ * every change would reach every tab.
+ */
 const recordEveryMsATab = 25;
 
 export type PresenceContext = {
   readonly self: NodeId;
   readonly name: string;
-  /** Null where the page only watches. */
+  /** This tab's public key, or null if the page only observes. */
   readonly publicKey: Uint8Array<ArrayBuffer> | null;
   readonly browser: string;
   readonly scheduler: Scheduler;
-  /** Whether nobody sees this page. */
+  /** Returns true if the page is not visible. */
   readonly isHidden: () => boolean;
   readonly tabs: readonly TabRecord[];
   readonly peers: ReadonlySet<NodeId>;
   readonly links: () => ReadonlyMap<NodeId, LinkInfo>;
   readonly version: () => RoomVersion | null;
-  /** Whether this tab can be chosen for a run: not where it only watches, and not in another host's room. */
+  /**
+   * Returns whether this tab can be chosen for a run. It cannot if it only observes or has reached another
+   * host's room.
+   */
   readonly takesPart: () => boolean;
-  /** How many tabs are there, this one included. */
+  /** Returns the number of present tabs, including this one. */
   readonly tabCount: () => number;
-  /** Whether a tab is there, this one included. */
+  /** Returns whether a tab is present. This tab always is. */
   readonly isHere: (node: NodeId) => boolean;
-  /** Whether a link or the server confirms that a tab is there. */
+  /** Returns whether a link or the server confirms that a tab is present. */
   readonly isConfirmed: (node: NodeId) => boolean;
   readonly onForget: (node: NodeId) => void;
   /** Sends a record to the linked tab that it describes. */
   readonly sendToOwner: (tab: TabRecord) => void;
   readonly onWrite: () => void;
-  /** This tab's record is to be told to everybody. */
+  /** Called to broadcast this tab's record to the room. */
   readonly onTell: (own: TabRecord) => void;
 };
 
-/** The tabs of the room and how each is, this one included: its record is written here. */
+/** Tracks the room's tabs and their state, and maintains this tab's own record. */
 export class Presence {
   readonly roster: Roster;
   server: RoomInfo['server'] = 'online';
@@ -61,14 +67,14 @@ export class Presence {
     });
   }
 
-  /** All that the room tells of its tabs. */
+  /** Returns the `RoomInfo` fields that are derived from the tabs' records. */
   info(): Pick<RoomInfo, 'tabs' | 'removed' | 'replayed' | 'enlarged'> {
     const enlarged = this.#hosts().find((record) => record.enlarged !== null)?.enlarged ?? null;
     const names = this.#displayNames();
     return { tabs: this.#tabs(names), removed: this.#removed(names), replayed: this.#replayed(), enlarged };
   }
 
-  /** All tabs but those that were removed from the room. */
+  /** Returns all tabs except those that were removed from the room. */
   #tabs(names: ReadonlyMap<NodeId, string>): TabInfo[] {
     const { links, version } = this.#context;
     const linkOf = links();
@@ -78,7 +84,10 @@ export class Presence {
       .map((record) => this.#tabInfo(record, names.get(record.id), linkOf.get(record.id)));
   }
 
-  /** Nodes that were removed from the room, as far as this tab has heard of them. A page that watched would come back as another. */
+  /**
+   * Returns the known tabs that were removed from the room. Observers are omitted, because they return with a
+   * new identity.
+   */
   #removed(names: ReadonlyMap<NodeId, string>): RoomInfo['removed'] {
     const { version } = this.#context;
     return this.roster
@@ -87,7 +96,10 @@ export class Presence {
       .map((record) => ({ id: record.id, name: names.get(record.id) ?? record.name }));
   }
 
-  /** The records that this tab passes on. Those of watching pages are passed on only while these are here. */
+  /**
+   * Returns the records that this tab shares with others. Observers' records are shared only while they are
+   * present.
+   */
   told(): TabRecord[] {
     const { isHere } = this.#context;
     return this.roster.list().filter((record) => !record.watching || isHere(record.id));
@@ -150,8 +162,9 @@ export class Presence {
   }
 
   /**
-   * Merges a tab's record. Answers whether it was news of another tab. This tab's own record is never overwritten: if others
-   * have a newer stamp of it, from before a reload, it is told again with a higher one.
+   * Merges a received record, and returns true if it was a newer record of another tab. This tab's own record
+   * is never overwritten. If others hold a higher stamp for it from before a reload, it is republished with a
+   * still higher one.
    */
   hearRecord(tab: TabRecord, from: NodeId): boolean {
     const { self, peers } = this.#context;
@@ -162,22 +175,23 @@ export class Presence {
       if (tab.stamp > current.stamp) this.#context.sendToOwner(tab);
       return false;
     }
-    // Anybody can pass on a record that they have made up: what the walls show is believed of the tab itself alone.
+    // Any tab can forward a forged record, so accept projector settings only from the tab itself.
     const { replayed = null, enlarged = null } = (tab.id === from ? tab : current) ?? {};
     if (tab.id !== self) return this.#merge({ ...tab, replayed, enlarged });
     const own = this.roster.get(self);
-    // Its own words come back with every exchange of news: only what it has not said by itself is answered.
+    // This tab's own record comes back in every anti-entropy exchange. React only to a stamp that it did not
+    // publish.
     if (own !== undefined && tab.stamp > own.stamp) this.write({}, tab.stamp);
     return false;
   }
 
-  /** A tab has said goodbye for good. */
+  /** Marks a tab as having left the room permanently. */
   left(node: NodeId): void {
     const record = this.roster.get(node);
     if (record !== undefined) this.roster.merge({ ...record, left: true, stamp: nextCounter(record.stamp) });
   }
 
-  /** Changes this tab's own record, and tells the others soon. */
+  /** Updates this tab's own record and schedules a broadcast of it. */
   write(
     change: Partial<Pick<TabRecord, 'left' | 'lab' | 'answered' | 'replayed' | 'enlarged'>>,
     stampAbove = 0,
@@ -207,7 +221,7 @@ export class Presence {
     this.#cancelTimer ??= scheduler.after(waitMs, () => this.tellOwnRecord());
   }
 
-  /** Writes this tab's record anew where a link has taken another path. */
+  /** Updates this tab's record if the path of any link has changed. */
   lookAtPaths(): void {
     const told = this.roster.get(this.#context.self)?.detours ?? [];
     if (JSON.stringify(told) !== JSON.stringify(this.#detours())) this.write({});
@@ -219,7 +233,7 @@ export class Presence {
     );
   }
 
-  /** Tells this tab's own record at once. */
+  /** Broadcasts this tab's own record immediately. */
   tellOwnRecord(): void {
     this.#cancelTimer?.();
     this.#cancelTimer = null;
@@ -227,7 +241,7 @@ export class Presence {
     if (own !== undefined) this.#context.onTell(own);
   }
 
-  /** Has this tab want every wall to show what was, at once; null: what is now. */
+  /** Immediately asks every projector view to show a replay. Null returns them to the live run. */
   replay(replayed: Replayed | null): void {
     const { self, scheduler } = this.#context;
     if (replayed === null && this.roster.get(self)?.replayed === null) return;
@@ -235,20 +249,20 @@ export class Presence {
     this.tellOwnRecord();
   }
 
-  /** Has this tab want every wall to show something in large, at once; null: nothing. */
+  /** Immediately asks every projector view to show an overlay. Null removes it. */
   enlarge(enlarged: Enlarged | null): void {
     if ((this.roster.get(this.#context.self)?.enlarged ?? null) === enlarged) return;
     this.write({ enlarged });
     this.tellOwnRecord();
   }
 
-  /** What the first of host and co-hosts who are here and want it shows on every wall. */
+  /** Returns the replay requested by the first present host or co-host that has one. */
   #replayed(): RoomInfo['replayed'] {
     const by = this.#hosts().find(({ replayed }) => replayed !== null);
     return by?.replayed ? { ...by.replayed, by: by.id } : null;
   }
 
-  /** Host and co-hosts who are here. */
+  /** Returns the records of the host and co-hosts that are present. */
   #hosts(): readonly TabRecord[] {
     const { version, isHere } = this.#context;
     return this.roster.list().filter(({ id }) => isHere(id) && roleOf(version(), id) !== 'student');
@@ -271,12 +285,12 @@ export class Presence {
     return uniqueNames(nodes.map((record) => ({ id: record.id, name: this.#nameOf(record) })));
   }
 
-  /** Host and co-hosts may have given it another. */
+  /** Returns a tab's name, or the one that the host or a co-host has assigned to it. */
   #nameOf({ id, name }: TabRecord): string {
     return this.#context.version()?.document.names.find(({ node }) => node === id)?.name ?? name;
   }
 
-  /** A tab as the API tells of it: what it says of itself, and how this tab sees it. */
+  /** Builds a `TabInfo` from the tab's own record and this tab's view of it. */
   #tabInfo(record: TabRecord, displayName: string | undefined, link: LinkInfo | undefined): TabInfo {
     const { self, version, isHere } = this.#context;
     const { id, watching, lab, hidden, browser, links, detours } = record;

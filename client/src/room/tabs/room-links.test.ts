@@ -9,7 +9,7 @@ import { lingerMs } from './wishes.js';
 const id = (name: string | number): NodeId => `tab${name}`.padEnd(26, 'a');
 const member = (node: NodeId) => ({ nodeId: node, name: node, watch: false });
 
-/** One tab's links over a mesh that does nothing by itself. */
+/** Creates one tab's `RoomLinks` on a fake mesh that only records requests. */
 function roomLinks() {
   const wanted = new Set<string>();
   const linked = new Set<NodeId>();
@@ -18,7 +18,7 @@ function roomLinks() {
   const looks = { count: 0 };
   const clock = new VirtualClock();
   const self = id('self');
-  /** Links that the overlay asks for. */
+  /** A fake overlay that requests these links. */
   const asked = {
     wished: new Set([100, 101, 102, 103, 104].map(id)),
     isAlone: false,
@@ -47,8 +47,8 @@ function roomLinks() {
 
 const others = (count: number) => Array.from({ length: count }, (_, i) => id(i));
 
-describe('who is here', () => {
-  test('are those the server lists, as long as it can be heard', () => {
+describe('presence', () => {
+  test('treats the tabs that the server lists as present while the server is connected', () => {
     const { links, of } = roomLinks();
     links.setMembers([member(id(1)), member(id(2))]);
     expect([links.isHere(id(1)), links.isHere(id(3))]).toEqual([true, false]);
@@ -56,11 +56,11 @@ describe('who is here', () => {
     links.serverLost();
     expect(links.isHere(id(1))).toBe(false);
     expect(of('room')).toEqual([]);
-    // The order of joining is remembered.
+    // The join order is remembered.
     expect(links.inOrderOfJoining([id(3), id(2), id(1)])).toEqual([id(1), id(2), id(3)]);
   });
 
-  test('are without a server those to whom links lead, over any number of others', () => {
+  test('treats tabs that are reachable over any number of links as present without a server', () => {
     const { links, linked, told } = roomLinks();
     linked.add(id(1));
     told.set(id(1), [id(2)]);
@@ -75,7 +75,7 @@ describe('who is here', () => {
   });
 });
 
-test('reported links are ignored while the server confirms a full mesh, but not once most tabs have lost the server', () => {
+test('ignores reported links while the server confirms a full mesh, but not once most tabs have lost the server', () => {
   const { links, linked, told, self } = roomLinks();
   for (const node of others(3)) linked.add(node);
   told.set(id(0), [id(9)]);
@@ -89,8 +89,8 @@ test('reported links are ignored while the server confirms a full mesh, but not 
   expect(isHereWith(others(4))).toBe(true);
 });
 
-describe('the links wished for', () => {
-  test('are all up to twelve tabs, and those of the overlay beyond; those not needed any more go once the new ones are up', () => {
+describe('link requests', () => {
+  test("switches from a full mesh to the overlay's links above twelve tabs, releasing old links once new ones are up", () => {
     const { links, linked, clock, of } = roomLinks();
     links.setMembers(others(11).map(member));
     expect(of('room')).toHaveLength(11);
@@ -104,7 +104,7 @@ describe('the links wished for', () => {
     expect(of('room')).toHaveLength(5);
   });
 
-  test('stay while what takes their place is not up', () => {
+  test('keeps old links while their replacements are not up', () => {
     const { links, linked, clock, of } = roomLinks();
     links.setMembers(others(11).map(member));
     for (const node of others(11)) linked.add(node);
@@ -116,7 +116,7 @@ describe('the links wished for', () => {
     expect(of('room')).toHaveLength(wished);
   });
 
-  test('do not flap: one that is wished for again in time is never let go', () => {
+  test('keeps a link that is wanted again before the linger time ends', () => {
     const { links, linked, clock, of } = roomLinks();
     links.setMembers(others(5).map(member));
     for (const node of others(5)) linked.add(node);
@@ -133,7 +133,7 @@ describe('the links wished for', () => {
     expect(of('lab/servers')).toEqual([]);
   });
 
-  test('of the run’s servers are each other; of another tab they are the servers, while it asks them for something', () => {
+  test("links a run's servers to each other, and a client to them while it sends requests", () => {
     const { links, clock, of } = roomLinks();
     links.setMembers(others(30).map(member));
     const servers = others(5);
@@ -148,7 +148,7 @@ describe('the links wished for', () => {
     expect(of('lab/client')).toEqual([]);
   });
 
-  test('are not looked through again for each thing that a busy tab asks', () => {
+  test('does not recompute links for every request from a busy client', () => {
     const { links, looks, clock, of } = roomLinks();
     links.setMembers(others(30).map(member));
     links.setRunServers(others(5));
@@ -164,8 +164,8 @@ describe('the links wished for', () => {
   });
 });
 
-describe('a link for one order', () => {
-  test('is opened, used and let go, and is there as long as another order needs it', () => {
+describe('on-demand links for commands', () => {
+  test('opens a link for each command and releases it when that command completes', () => {
     const { links, linked, of } = roomLinks();
     const said: string[] = [];
     const answers: Done[] = [];
@@ -184,7 +184,7 @@ describe('a link for one order', () => {
     expect([of('order/2'), said]).toEqual([[], ['one done', 'two done']]);
   });
 
-  test('is given up where it does not come up', () => {
+  test('fails with unreachable if the link does not come up', () => {
     const { links, clock, of } = roomLinks();
     const said: (string | undefined)[] = [];
     links.withLink(
@@ -198,7 +198,7 @@ describe('a link for one order', () => {
   });
 });
 
-test('whoever was removed is not here, though it is linked and the server lists it', () => {
+test('does not treat a removed tab as present even if the server and other tabs list it', () => {
   const { links, linked, removed, told, of } = roomLinks();
   links.setMembers([id(0), id(1), id(2)].map((nodeId) => ({ nodeId, name: nodeId, watch: false })));
   linked.add(id(0));

@@ -7,12 +7,12 @@ import type { OverlayOrMesh } from './overlay-links.js';
 import { SpareLinks } from './spare-links.js';
 import { Wishes } from './wishes.js';
 
-/** A tab that has asked the run's servers for something keeps its links to them for so long. Real ms. */
+/** How long a tab keeps its links to the run's servers after sending them a request, in real ms. */
 const askingMs = 60_000;
-/** A link that is needed at once and is not up by then will not be. Real ms. */
+/** How long to wait for an on-demand link to come up, in real ms. */
 const reachWithinMs = 10_000;
 
-/** What comes of networks that keep devices apart, or block UDP. */
+/** The link problems caused by networks that isolate devices or block UDP. */
 const noWay: ReadonlySet<LinkInfo['problem']> = new Set([
   'set-up-timeout',
   'ice-failed',
@@ -23,18 +23,22 @@ export type RoomLinksContext = {
   readonly self: NodeId;
   readonly mesh: Pick<Mesh, 'want' | 'release' | 'links'>;
   readonly overlay: Pick<OverlayOrMesh, 'neighbours'>;
-  /** Tabs to which this one has an open link. */
+  /** The tabs to which this tab has an open link. */
   readonly linked: ReadonlySet<NodeId>;
-  /** The links that a tab says it has. */
+  /** Returns the links that a tab reports having. */
   readonly linksOf: (node: NodeId) => readonly NodeId[];
-  /** A tab that was removed from the room is not here, whatever links and server say. */
+  /**
+   * Returns whether a tab was removed. A removed tab never counts as present, whatever links or the server
+   * report.
+   */
   readonly isRemoved: (node: NodeId) => boolean;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
 };
 
 /**
- * The tabs that are here, and the links that this one wishes for: to its neighbours in the overlay, so that news reaches everybody;
- * to spare ones where it has few; to the other servers of its run; and to the run's servers, while it asks them for something.
+ * Tracks which tabs are present and requests this tab's links. It links to overlay neighbours for broadcasts,
+ * to spare peers if it has few links, to the other servers of its run, and to the run's servers while it
+ * sends them requests.
  */
 export class RoomLinks {
   readonly #context: RoomLinksContext;
@@ -43,17 +47,17 @@ export class RoomLinks {
   readonly #spareLinks = new SpareLinks();
   readonly #servers: Wishes;
   readonly #asked: Wishes;
-  /** The room's tabs in the order of joining as the server tells it: their own clocks may be off by hours. */
+  /** The room's tabs in join order according to the server. The tabs' own clocks may be off by hours. */
   #seats: readonly NodeId[] = [];
-  /** Tabs that the server lists now: none while there is no connection to it. */
+  /** The tabs that the server currently lists. Empty while there is no connection to it. */
   #members: readonly Member[] = [];
   #here: ReadonlySet<NodeId> = new Set();
-  /** Those of them to whom links lead. */
+  /** The present tabs that are reachable over links. */
   #reached: ReadonlySet<NodeId> = new Set();
   #runServers: readonly NodeId[] = [];
   #hasServer = false;
   #askingUntilMs = Number.NEGATIVE_INFINITY;
-  /** Callbacks that wait for a link, by tab. */
+  /** Callbacks that are waiting for a link, by tab. */
   readonly #waiting = new Map<NodeId, Set<Done>>();
   #uses = 0;
 
@@ -65,27 +69,30 @@ export class RoomLinks {
     this.#asked = new Wishes(context.mesh, 'lab/client');
   }
 
-  /** The server has told who is here. */
+  /** Applies the member list received from the signaling server. */
   setMembers(members: readonly Member[]): void {
     this.#seats = members.map((member) => member.nodeId);
     this.#members = members;
     this.update();
   }
 
-  /** There is no connection to the server: what it said of who is here holds no more. */
+  /** Discards the server's member list after the connection to it is lost. */
   serverLost(): void {
     this.#members = [];
     this.update();
   }
 
-  /** The servers of this tab's run, empty without a run; and whether this tab has one, be it as an observer. */
+  /**
+   * Sets the servers of this tab's run (empty if there is no run) and whether this tab runs one, with or
+   * without a vote.
+   */
   setRunServers(servers: readonly NodeId[], hasOne = servers.includes(this.#context.self)): void {
     this.#runServers = servers;
     this.#hasServer = hasOne;
     this.update();
   }
 
-  /** This tab is about to ask the run's servers for something: it needs links to them for a while. */
+  /** Keeps links to the run's servers for a while, because this tab is about to send them a request. */
   askServers(): void {
     const now = this.#context.scheduler.now();
     const isAsking = now < this.#askingUntilMs;
@@ -93,18 +100,27 @@ export class RoomLinks {
     if (!isAsking) this.update();
   }
 
-  /** Whether a tab is there, as far as this one knows: linked, seen by the server, or linked to one that is there. */
+  /**
+   * Returns whether a tab is present: it is linked to this tab, listed by the server, or linked to a present
+   * tab.
+   */
   isHere(node: NodeId): boolean {
     return node === this.#context.self || this.#here.has(node);
   }
 
-  /** Whether a link or the server confirms that a tab is there, rather than another tab's report alone. */
+  /**
+   * Returns whether a link or the server confirms that a tab is present, rather than only another tab's
+   * report.
+   */
   isConfirmed(node: NodeId): boolean {
     const { self, linked } = this.#context;
     return node === self || linked.has(node) || this.#members.some(({ nodeId }) => nodeId === node);
   }
 
-  /** The names of those whom the server lists, and to whom the network gave no way: they are in no list of tabs, since nobody has heard them. */
+  /**
+   * The names of members that the server lists but the network cannot reach. They appear in no tab list,
+   * because their records never arrived.
+   */
   get unreached(): readonly string[] {
     const { self, mesh } = this.#context;
     const links = mesh.links();
@@ -114,18 +130,18 @@ export class RoomLinks {
       .map(({ name }) => name);
   }
 
-  /** How many tabs are there, this one included. */
+  /** The number of present tabs, including this one. */
   get tabCount(): number {
     return this.#here.size + 1;
   }
 
-  /** Some tab is there to which this one has no link. */
+  /** True if some present tab has no link to this one. */
   get isPartial(): boolean {
     const { linked, self } = this.#context;
     return [...this.#here].some((node) => node !== self && !linked.has(node));
   }
 
-  /** These nodes in the order of joining; those that the server does not list come last, as they are. */
+  /** Sorts nodes by join order. Those that the server does not list come last, in their given order. */
   inOrderOfJoining(nodes: readonly NodeId[]): NodeId[] {
     const place = (node: NodeId): number => {
       const at = this.#seats.indexOf(node);
@@ -134,7 +150,7 @@ export class RoomLinks {
     return [...nodes].sort((a, b) => place(a) - place(b));
   }
 
-  /** Looks at what there is anew: called when a link or somebody's record is another, and now and then. */
+  /** Recomputes presence and link requests. Call it when a link or record changes, and periodically. */
   update(): void {
     const { self, overlay, linked, linksOf, scheduler } = this.#context;
     const joined = this.#joinedTo(linked);
@@ -153,13 +169,13 @@ export class RoomLinks {
   }
 
   /**
-   * Calls `use` once there is a link to `node`, and keeps the link until that has answered; answers with what it says, or with
-   * `unreachable`.
+   * Calls `use` once there is a link to `node`, and holds the link until `use` completes. Calls `done` with
+   * its result, or with `unreachable`.
    */
   withLink(node: NodeId, use: (answered: Done) => void, done: Done): void {
     const { mesh, linked } = this.#context;
     this.#uses += 1;
-    // A name of its own: whoever is done first must not let go of the link under the others.
+    // Use a unique owner, so that the first command to finish does not release a link that others still need.
     const owner = `order/${this.#uses}`;
     mesh.want(node, owner);
     const answered: Done = (error) => {
@@ -170,7 +186,7 @@ export class RoomLinks {
     else this.#whenLinked(node, (error) => (error === null ? use(answered) : answered(error)));
   }
 
-  /** The link to `peer` is up. */
+  /** Runs the callbacks that were waiting for the link to `peer`. */
   linkUp(peer: NodeId): void {
     const waiting = this.#waiting.get(peer);
     this.#waiting.delete(peer);
@@ -188,7 +204,7 @@ export class RoomLinks {
     };
     waiting.add(go);
     const cancel = this.#context.scheduler.after(reachWithinMs, () =>
-      go(new QuorateError('unreachable', `No link to ${node} came up: is the tab closed? Open it again.`)),
+      go(new QuorateError('unreachable', `Could not link to ${node}. If its tab is closed, open it again.`)),
     );
   }
 
@@ -202,12 +218,12 @@ export class RoomLinks {
     return listed.length * 2 >= Math.max(1, linked.size) && listed.every(({ nodeId }) => linked.has(nodeId));
   }
 
-  /** These, and everybody to whom links lead from them, as their ends tell. */
+  /** Returns these nodes and all nodes reachable from them, according to the links that tabs report. */
   #joinedTo(nodes: Iterable<NodeId>, linksOf = this.#context.linksOf): ReadonlySet<NodeId> {
     const { self, isRemoved } = this.#context;
     const here = new Set<NodeId>([...nodes].filter((node) => !isRemoved(node)));
     for (const node of here) {
-      // This tab sees its own links. Its record of them is older.
+      // Skip this tab's own record, which is older than its actual links.
       if (node !== self)
         for (const next of linksOf(node)) if (!here.has(next) && !isRemoved(next)) here.add(next);
     }

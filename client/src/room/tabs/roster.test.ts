@@ -22,8 +22,8 @@ function tab(n: number, change: Partial<TabRecord> = {}): TabRecord {
   };
 }
 
-describe('the roster', () => {
-  test('keeps the newest record of each tab, in whatever order they come', () => {
+describe('Roster', () => {
+  test('keeps the newest record of each tab regardless of arrival order', () => {
     const roster = new Roster([tab(1, { stamp: 5, hidden: true })]);
     expect(roster.merge(tab(1, { stamp: 4 }))).toBe(false);
     expect(roster.merge(tab(1, { stamp: 5 }))).toBe(false);
@@ -32,18 +32,18 @@ describe('the roster', () => {
     expect(roster.get(tab(1).id)?.lab).toBe('crashed');
   });
 
-  test('lets a tab speak whose stamp somebody has driven to the end', () => {
+  test('accepts updates from a tab whose stamp has reached the maximum', () => {
     const roster = new Roster([tab(1, { stamp: counterMax })]);
     expect(roster.merge(tab(1, { stamp: counterMax, lab: 'crashed' }))).toBe(true);
     expect(roster.get(tab(1).id)?.lab).toBe('crashed');
   });
 
-  test('lists tabs in the order of joining, ties by id', () => {
+  test('lists tabs in join order and breaks ties by id', () => {
     const roster = new Roster([tab(3), tab(1), tab(2), tab(9, { joinedMs: 2 })]);
     expect(roster.list().map((record) => record.name)).toEqual(['name 1', 'name 2', 'name 9', 'name 3']);
   });
 
-  test('is bounded: who left makes room first, then who has been gone the longest, never who is linked', () => {
+  test('evicts tabs that left first, then the longest absent, and never a linked tab', () => {
     const records = Array.from({ length: tabsMax }, (_, i) => tab(i, { left: i === 7, stamp: 100 + i }));
     const forgotten: string[] = [];
     const roster = new Roster(records, (id) => forgotten.push(id));

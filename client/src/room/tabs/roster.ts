@@ -3,7 +3,7 @@ import { NameSchema, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { RunIdSchema } from '../document/run-id.js';
 
-/** Tabs remembered in one room, closed ones included; those that left go first. */
+/** Maximum number of tabs remembered in a room, including closed ones. Tabs that left are evicted first. */
 export const tabsMax = 256;
 
 const PlaceSchema = v.pipe(v.number(), v.finite(), v.minValue(0));
@@ -15,13 +15,16 @@ const ReplayedSchema = v.object({
   forMs: v.pipe(CounterSchema, v.maxValue(60_000)),
 });
 
-/** A tab's record of itself, which it alone changes; `stamp` rises with each change, over all its lives. */
+/**
+ * The record that a tab publishes about itself. Only that tab changes it, and `stamp` increases with every
+ * change, across reloads.
+ */
 export const TabRecordSchema = v.object({
   id: NodeIdSchema,
-  /** Its Ed25519 key, which its id is derived from; a page that only watches has none. */
+  /** The Ed25519 public key from which the tab's id is derived. Null for an observer. */
   publicKey: v.nullable(v.pipe(v.instance(Uint8Array), v.length(32))),
   name: NameSchema,
-  /** When it first joined, in ms since 1970. */
+  /** When the tab first joined, in ms since the Unix epoch. */
   joinedMs: CounterSchema,
   stamp: CounterSchema,
   watching: v.boolean(),
@@ -29,15 +32,18 @@ export const TabRecordSchema = v.object({
   left: v.boolean(),
   lab: v.picklist(['idle', 'running', 'crashed']),
   browser: v.pipe(v.string(), v.maxLength(80)),
-  /** The question that it has answered last; what, it tells to who asked alone. */
+  /**
+   * The serial number of the last poll that the tab answered. The answer itself goes only to the poll's
+   * owner.
+   */
   answered: v.optional(CounterSchema, 0),
-  /** What it would show on every wall; only host and co-hosts are believed. */
+  /** The replay that the tab wants every projector view to show. Honoured only for the host and co-hosts. */
   replayed: v.optional(v.nullable(ReplayedSchema), null),
-  /** What it would show there in large: the same. */
+  /** The overlay that the tab wants every projector view to show. Honoured only for the host and co-hosts. */
   enlarged: v.optional(v.nullable(v.picklist(['code', 'evidence'])), null),
-  /** The ids it has an open link to. */
+  /** The ids of the tabs to which it has an open link. */
   links: v.pipe(v.array(NodeIdSchema), v.maxLength(tabsMax)),
-  /** Those of them that are not direct. */
+  /** The tab's links that go through a TURN server or the relay. */
   detours: v.exactOptional(
     v.pipe(
       v.array(v.object({ to: NodeIdSchema, by: v.picklist(['turn', 'relayed']) })),
@@ -48,12 +54,15 @@ export const TabRecordSchema = v.object({
 
 export type TabRecord = v.InferOutput<typeof TabRecordSchema>;
 
-/** At the end of the stamps a tab must still be able to say how it is: there, the last word counts. */
+/**
+ * Returns true if `record` supersedes `current`. At the maximum stamp the latest record wins, so that a tab
+ * can still publish updates.
+ */
 function isNews(record: TabRecord, current: TabRecord): boolean {
   return record.stamp > current.stamp || (record.stamp === counterMax && current.stamp === counterMax);
 }
 
-/** The tabs of a room, as far as this one has heard: each tab's newest record. */
+/** Stores the newest known record of each tab in the room. */
 export class Roster {
   readonly #records = new Map<NodeId, TabRecord>();
 
@@ -73,8 +82,9 @@ export class Roster {
   }
 
   /**
-   * Takes a record if it is news. Answers whether it was. When there is no room, who left is forgotten first, then who
-   * has been gone the longest; `isLinked` tells who is not gone.
+   * Stores a record if it is newer than the current one, and returns whether it was stored. A full roster
+   * first evicts tabs that left, then the one absent the longest. Tabs for which `isLinked` is true are never
+   * evicted.
    */
   merge(record: TabRecord, isLinked: (id: NodeId) => boolean = () => false): boolean {
     const current = this.#records.get(record.id);
@@ -88,7 +98,7 @@ export class Roster {
     if (this.#records.delete(id)) this.#onForget(id);
   }
 
-  /** All records in the order of joining. */
+  /** Returns all records in join order. */
   list(): TabRecord[] {
     return [...this.#records.values()].sort((a, b) => a.joinedMs - b.joinedMs || compareIds(a.id, b.id));
   }

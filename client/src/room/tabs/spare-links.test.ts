@@ -4,7 +4,10 @@ import { linksMin, SpareLinks } from './spare-links.js';
 
 const tabs = Array.from({ length: 9 }, (_, i): NodeId => `tab${i}`.padEnd(26, 'a'));
 
-/** One tab's spare links, looked at every second; `counts` are the links that the others tell of. */
+/**
+ * Creates one tab's spare links, re-evaluated every second. `counts` holds the number of links that each
+ * other tab reports.
+ */
 function spareLinks(counts: readonly number[] = []) {
   const links = new SpareLinks();
   const linked = new Set<NodeId>();
@@ -22,14 +25,14 @@ function spareLinks(counts: readonly number[] = []) {
   return { linked, here, after };
 }
 
-test('a tab that stays short of links takes others, first those that have few themselves', () => {
+test('adds spare links for a tab that stays short of links, preferring peers with few links', () => {
   const { linked, after } = spareLinks([5, 5, 5, 5, 5, 1, 5, 2, 5]);
   for (const node of tabs.slice(0, 2)) linked.add(node);
   expect(after(10)).toEqual([]);
   expect(after(1)).toEqual([tabs[5], tabs[7]]);
 });
 
-test('one that does not come up is given up for another, and one that has gone is forgotten', () => {
+test('replaces a spare link that does not come up and forgets a tab that has gone', () => {
   const { linked, here, after } = spareLinks([5, 5, 5, 1]);
   for (const node of tabs.slice(0, linksMin - 1)) linked.add(node);
   expect(after(11)).toEqual([tabs[3]]);
@@ -40,7 +43,7 @@ test('one that does not come up is given up for another, and one that has gone i
   expect(after(1)).toEqual([]);
 });
 
-test('they are let go when the overlay has filled its view, but for those whose other end would be short of one', () => {
+test("releases spare links once the overlay's view is full, unless the other end needs them", () => {
   const counts = [5, 5, 5, 5, 5, 4, 4, 5, 5];
   const { linked, after } = spareLinks(counts);
   for (const node of tabs.slice(0, 2)) linked.add(node);

@@ -1,32 +1,38 @@
 import type { NodeId } from '@quorate/shared/core';
 
-/** A tab with fewer links than this could lose them all at once, and without the server nothing would lead back to the others. */
+/**
+ * The minimum number of links that a tab should have. With fewer it could lose them all at once and, without
+ * the server, be unable to reconnect.
+ */
 export const linksMin = 4;
-/** A full view of the overlay. */
+/** The size of a full active view in the overlay. */
 const linksPlenty = 5;
-/** The time that the overlay has to fill its view, and a link to come up, before spare links are chosen. Real ms. */
+/**
+ * How long the overlay gets to fill its view, or a link to come up, before spare links are chosen. In real
+ * ms.
+ */
 const patienceMs = 10_000;
 const patienceMsATab = 1_000;
 
 export type LinksSeen = {
-  /** Everybody who is there, but this tab. */
+  /** All present tabs except this one. */
   readonly here: ReadonlySet<NodeId>;
-  /** Tabs to which this one has an open link. */
+  /** The tabs to which this tab has an open link. */
   readonly linked: ReadonlySet<NodeId>;
-  /** How many links a tab says it has. */
+  /** Returns the number of links that a tab reports having. */
   readonly countOf: (node: NodeId) => number;
   readonly nowMs: number;
 };
 
 /**
- * Links beside those of the overlay, for a tab that has few: HyParView refuses whoever asks where a view is full, which in a small
- * room can leave a tab with a single neighbour.
+ * Chooses extra links for a tab that has too few. HyParView rejects neighbour requests when a view is full,
+ * which in a small room can leave a tab with a single neighbour.
  */
 export class SpareLinks {
   #held: ReadonlySet<NodeId> = new Set();
   #shortSinceMs: number | null = null;
 
-  /** More tabs to be linked to, beside the neighbours. */
+  /** Returns the tabs to link to in addition to the overlay's neighbours. */
   choose(seen: LinksSeen): ReadonlySet<NodeId> {
     const { here, linked, countOf, nowMs } = seen;
     const patience = Math.max(patienceMs, patienceMsATab * here.size);
@@ -35,7 +41,7 @@ export class SpareLinks {
     const others = [...linked].filter((node) => !this.#held.has(node));
     if (isEnough) this.#shortSinceMs = null;
     else this.#shortSinceMs ??= nowMs;
-    // A spare link stays where its other end would be short of it.
+    // Keep a spare link if the other end would have too few links without it.
     if (others.length >= linksPlenty)
       this.#held = new Set([...this.#held].filter((node) => countOf(node) <= linksMin));
     else if (this.#shortSinceMs !== null && nowMs - this.#shortSinceMs >= patience) {
@@ -45,7 +51,9 @@ export class SpareLinks {
     return this.#held;
   }
 
-  /** Keeps those that are linked, and takes others for those that did not come up: first who has few links itself. */
+  /**
+   * Keeps the spare links that are up and replaces the rest, preferring tabs that have few links themselves.
+   */
   #refill({ here, linked, countOf }: LinksSeen): ReadonlySet<NodeId> {
     const kept = [...this.#held].filter((node) => linked.has(node));
     const candidates = [...here]

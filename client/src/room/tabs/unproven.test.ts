@@ -25,8 +25,8 @@ function createLog() {
   return { log, tell };
 }
 
-describe('who was not taken for a tab of the room', () => {
-  it('is kept with the way that led there; the same again counts, and becomes the newest', () => {
+describe('logAuthFailures', () => {
+  it('records each failure with its signaling route, counting repeats and moving them to the end', () => {
     const { log, tell } = createLog();
     tell('jun', 'fingerprint-swapped');
     tell('jun', 'fingerprint-swapped', { by: 'tab', tab: 'eve' });
@@ -36,13 +36,13 @@ describe('who was not taken for a tab of the room', () => {
       { node: 'jun', problem: 'fingerprint-swapped', via: null, atMs: 3, times: 2 },
     ]);
     expect(warn.mock.calls.map(([line]) => line)).toEqual([
-      expect.stringContaining('jun (fingerprint-swapped); its signals came by the signaling server'),
-      expect.stringContaining('jun (fingerprint-swapped); its signals came by the tab eve'),
-      expect.stringContaining('jun (fingerprint-swapped); its signals came by the signaling server'),
+      expect.stringContaining('jun (fingerprint-swapped); its signals came through the signaling server'),
+      expect.stringContaining('jun (fingerprint-swapped); its signals came through the tab eve'),
+      expect.stringContaining('jun (fingerprint-swapped); its signals came through the signaling server'),
     ]);
   });
 
-  it('is kept sixteen times and no more', () => {
+  it('keeps only the sixteen newest entries', () => {
     const { log, tell } = createLog();
     for (let count = 0; count < 40; count += 1) tell(`node ${count}`, 'identity-mismatch');
     expect(log.entries.map(({ node }) => node)).toEqual(

@@ -4,7 +4,9 @@ import { CountedLog } from '../tools/counted-log.js';
 
 const entriesMax = 16;
 
-/** Logs from now on who was reached as a tab of this room and not taken for it, and what the relay has tampered with. */
+/**
+ * Starts logging peers that fail authentication and relayed packets that fail verification. Returns the log.
+ */
 export function logUnproven(
   mesh: Pick<Mesh, 'on'>,
   nowMs: () => number,
@@ -17,10 +19,10 @@ export function logUnproven(
     onUnproven: (node, problem, way) => {
       const via = way.by === 'tab' ? way.tab : null;
       const by = via === null ? 'the signaling server' : `the tab ${via}`;
-      console.warn(`no link to ${node} (${problem}); its signals came by ${by}`);
+      console.warn(`no link to ${node} (${problem}); its signals came through ${by}`);
       log.add({ node, problem, via, atMs: nowMs() });
     },
-    // No line in the console: it may do so to every packet.
+    // Do not log to the console, because the relay may tamper with every packet.
     onTampered: (node, problem) => log.add({ node, problem, via: null, atMs: nowMs() }),
   });
   return log;

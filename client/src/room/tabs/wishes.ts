@@ -1,14 +1,17 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Mesh } from '../../mesh/index.js';
 
-/** A link that is up is let go only when it has not been wanted for so long. Real ms. */
+/** An open link is released only after it has been unwanted for this many real ms. */
 export const lingerMs = 10_000;
 
-/** The links that one owner wishes for. What is wished for no more is let go gently: first come the new links. */
+/**
+ * The set of links that one owner requests from the mesh. Links that are no longer wanted are released
+ * gradually, once their replacements are up.
+ */
 export class Wishes {
   readonly #mesh: Pick<Mesh, 'want' | 'release'>;
   readonly #owner: string;
-  /** Since when each link that is held is wished for no more; null: it is. */
+  /** For each held link, the time since which it has been unwanted, or null if it is still wanted. */
   readonly #held = new Map<NodeId, number | null>();
 
   constructor(mesh: Pick<Mesh, 'want' | 'release'>, owner: string) {
@@ -16,7 +19,7 @@ export class Wishes {
     this.#owner = owner;
   }
 
-  /** From now on these are wished for. A link that is not up and wished for no more is let go at once. */
+  /** Replaces the set of wanted links. An unwanted link that is not up is released immediately. */
   set(wished: ReadonlySet<NodeId>, isUp: (peer: NodeId) => boolean, nowMs: number): void {
     for (const peer of wished) {
       if (!this.#held.has(peer)) this.#mesh.want(peer, this.#owner);
@@ -32,7 +35,7 @@ export class Wishes {
 
   #letGo(isUp: (peer: NodeId) => boolean, nowMs: number): void {
     const wished = [...this.#held].flatMap(([peer, sinceMs]) => (sinceMs === null ? [peer] : []));
-    // Old links carry what the new ones don't yet.
+    // Keep the old links until at least half of the wanted ones are up.
     if (2 * wished.filter(isUp).length < wished.length) return;
     for (const [peer, sinceMs] of this.#held)
       if (sinceMs !== null && nowMs - sinceMs >= lingerMs) this.#release(peer);

@@ -5,15 +5,15 @@ import { createDocument } from '../document/document.js';
 import { foundRoom, type RoomVersion, type Signer, signNext, type Verify } from '../document/signed.js';
 
 /*
- * For tests: a room, and people in it. Their signatures cost nothing and are there at once: the hash of key and bytes, which
- * nobody here makes in another's name.
+ * Test fixtures for a room and its signers. A signature is just a hash of the key and the bytes, so signing
+ * is cheap and synchronous.
  */
 
 export const code = 'maple-otter-42';
 
 let people = 0;
 
-/** Somebody with a key of their own. */
+/** Creates a signer with a unique key. */
 export function person(): Signer {
   people += 1;
   const publicKey = sha512(Uint8Array.of(people)).slice(0, 32);
@@ -37,18 +37,18 @@ export function open(host: Signer): RoomVersion {
   return made((done) => foundRoom(host, createDocument(code, host.node, 1_000), done));
 }
 
-/** `change` on top of `base`, signed by `signer`, whether or not it may. */
+/** Applies `change` to `base` and signs the result as `signer`, without checking permissions. */
 export function changed(base: RoomVersion, signer: Signer, change: Change, atMs = 2_000): RoomVersion {
   const { document, coHosts } = applyChange(base, change, signer.node, atMs);
   return made((done) => signNext(signer, base, document, coHosts, done));
 }
 
-/** Signatures here are there at once. */
+/** Runs a signing operation that completes synchronously and returns the signed version. */
 export function made(sign: (done: (version: RoomVersion | null) => void) => void): RoomVersion {
   let signed: RoomVersion | null = null;
   sign((version) => {
     signed = version;
   });
-  if (signed === null) throw new Error('this signer does not sign at once');
+  if (signed === null) throw new Error('the signer did not complete synchronously');
   return signed;
 }

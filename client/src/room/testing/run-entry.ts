@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { RunEntry } from '../document/document.js';
 
-/** A run of Raft by the whole room, as it stands when it has just begun; `others`: what is different about it. */
+/** Creates the document entry of a newly started, room-wide Raft run, with optional overrides. */
 export function runEntry(id: string, voters: NodeId[], others: Partial<RunEntry> = {}): RunEntry {
   return {
     id,

@@ -2,7 +2,7 @@ import { VirtualClock } from '../../mesh/virtual-network.js';
 import type { PagePort } from '../room-options.js';
 import { verify } from './cast.js';
 
-/** For tests: a page in virtual time that somebody sees. */
+/** Creates a visible page in virtual time, for tests. */
 export function quietPage(scheduler = new VirtualClock()): PagePort & { readonly scheduler: VirtualClock } {
   return {
     scheduler,

@@ -1,7 +1,10 @@
-/** An entry, and how often it has happened by now. */
+/** A log entry with the number of times that it has occurred. */
 export type Counted<What> = What & { readonly times: number };
 
-/** The last things that happened; the same again is one entry, the newest last. */
+/**
+ * A bounded log of recent events, oldest first. A repeated event is counted in one entry, which moves to the
+ * end.
+ */
 export class CountedLog<What extends object> {
   readonly #entriesMax: number;
   readonly #isSame: (a: What, b: What) => boolean;

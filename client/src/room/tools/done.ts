@@ -1,9 +1,14 @@
 import { QuorateError } from '../../api/error.js';
 
-/** The end of something, told once, perhaps at once: null when it is done, else why it is not. */
+/**
+ * A completion callback. It is called once, possibly synchronously, with null on success or with the error.
+ */
 export type Done = (error: QuorateError | null) => void;
 
-/** The answer of `make`, or the refusal that it throws. Any other error is a fault of ours, and goes on. */
+/**
+ * Returns the result of `make`, or the `QuorateError` that it throws. Any other error is a bug and is
+ * rethrown.
+ */
 export function orRefusal<Made>(make: () => Made): Made | QuorateError {
   try {
     return make();
@@ -13,7 +18,7 @@ export function orRefusal<Made>(make: () => Made): Made | QuorateError {
   }
 }
 
-/** Returns a callback for work that nobody waits for. It logs a failure with this description. */
+/** Returns a completion callback for background work. It logs a failure with this description. */
 export function logFailure(description: string): Done {
   return (error) => {
     if (error !== null) console.error(`${description}:`, error);

@@ -1,2 +1,5 @@
-/** A peer is told so often that something was refused, and it is logged so often: garbage must not cause a storm of answers. */
+/**
+ * The per-peer rate limit for sending and logging refusals, so that a flood of garbage does not cause a flood
+ * of replies.
+ */
 export const refusalLimits = { messagesMax: 5, messagesPerSecond: 0.5 } as const;

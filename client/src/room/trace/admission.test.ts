@@ -13,31 +13,31 @@ function event(node: string, seq = 1, instance = 'server'): TraceEvent {
   return { type: 'timerFired', timer: 'election', node, life: 1, seq, run: 'r', instance, ...at };
 }
 
-/** The events of these that a room with this run lets in. */
+/** Returns the events that are admitted in a room with this run. */
 function admitted(run: ServedRun, ...events: TraceEvent[]): readonly TraceEvent[] {
   const admission = new Admission();
   admission.followRuns([run]);
   return admission.admit(events);
 }
 
-describe('what a node tells as a server', () => {
-  test('is let in where it has one, and what a client tells from everybody', () => {
+describe('admitting trace events', () => {
+  test('admits server events only from servers, and client events from any node', () => {
     const [voter, client] = [event('a'), event('d', 1, 'client')];
     expect(admitted(raft, voter, event('e'), client)).toEqual([voter, client]);
   });
 
-  test('is let in from those without a vote where they observe', () => {
+  test('admits server events from non-voters in a run with observers', () => {
     const told = [event('a'), event('e')];
     expect(admitted({ ...raft, protocol: 'zab', observers: true }, ...told)).toEqual(told);
   });
 
-  test('is let in from everybody where everybody has one, but not from another group', () => {
+  test('admits server events from every node in a gossip run, except from other groups', () => {
     const told = [event('a'), event('d')];
     expect(admitted({ ...raft, protocol: 'gossip' }, ...told)).toEqual(told);
     expect(admitted({ ...raft, protocol: 'gossip', group: 1 }, ...told)).toEqual([event('a')]);
   });
 
-  test('waits for the room’s word on the run and on newcomers, in its order', () => {
+  test('buffers events in order until the document lists their run and node', () => {
     const admission = new Admission();
     const told = [event('d', 1), event('d', 2, 'client'), event('d', 3)];
     expect(admission.admit([...told, event('a')])).toEqual([]);
@@ -50,16 +50,16 @@ describe('what a node tells as a server', () => {
     expect(admission.followRuns([raft])).toEqual([]);
   });
 
-  test('is let in from who has just left its group: it may have more to tell of its time there', () => {
+  test('admits events from a node that has just left its group', () => {
     const admission = new Admission();
     admission.followRuns([{ ...raft, group: 1 }]);
     admission.followRuns([{ ...raft, group: 1, servers: ['a', 'b'] }]);
     expect(admission.admit([event('c')])).toEqual([event('c')]);
-    // A tab that has come since hears of it from others.
+    // A tab that joined later receives the same events from other tabs.
     expect(admitted({ ...raft, group: 1, servers: ['a', 'b'] }, event('c'))).toEqual([event('c')]);
   });
 
-  test('is buffered up to a limit, and a flood evicts only the events of its sender', () => {
+  test("buffers events up to a limit, and a flood evicts only its sender's events", () => {
     const admission = new Admission();
     admission.followRuns([raft]);
     admission.admit([event('d')]);
@@ -73,7 +73,7 @@ describe('what a node tells as a server', () => {
     ]);
   });
 
-  test('may be of a message for a server that it does not have', () => {
+  test('admits a lost event for a server that the node does not have, unless it is a report', () => {
     const lost: TraceEvent = {
       ...event('d'),
       type: 'lost',
@@ -86,7 +86,7 @@ describe('what a node tells as a server', () => {
     expect(admitted(raft, { ...lost, report: 1 })).toEqual([]);
   });
 
-  test('is of its host where it names no instance: what was left out, say, and no vote', () => {
+  test('admits only runtime event types, such as gap, when no instance is named', () => {
     const gap: TraceEvent = { ...event('d', 1, ''), type: 'gap', missing: 1, reports: 0 };
     const vote: TraceEvent = {
       ...event('d', 2, ''),
@@ -99,7 +99,7 @@ describe('what a node tells as a server', () => {
   });
 });
 
-describe('a tab without a vote that claims to lead, and makes up reports', () => {
+describe('a non-voter that claims to be leader and fabricates reports', () => {
   const observation = {
     role: 'leader',
     reign: Number.MAX_SAFE_INTEGER,
@@ -126,14 +126,14 @@ describe('a tab without a vote that claims to lead, and makes up reports', () =>
     return telemetry;
   }
 
-  test('changes nobody’s picture of who leads and votes', () => {
+  test('does not change the observed leader or voters', () => {
     const observed = new ObservedRuns('a', () => true);
     observed.takeEvents(hear().events(), ['r']);
     expect(observed.of('r')?.membership(voters).voters).toEqual(voters);
     expect(observed.of('r')?.fromOutside(null).leader).toBeNull();
   });
 
-  test('breaks no rule', () => {
+  test('does not cause an invariant violation', () => {
     const run = { id: 'r', protocol: 'raft', voters, options: {}, salvaged: null };
     const safety = new SafetyRuns();
     safety.takeEvents([], [run], () => hear().events(), 0);

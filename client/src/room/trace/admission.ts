@@ -3,23 +3,24 @@ import { findFacts } from '@quorate/shared/facts';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { hasServer, type RunEntry, takesPart } from '../document/document.js';
 
-/** Events that wait, the newest ones: some seconds of a run that has just begun. */
+/** Maximum number of buffered events: a few seconds of a run that has just started. */
 const waitingMax = 4_096;
 
-/** Events that a node's host tells in its own name, for no instance. */
+/** The event types that a node's runtime emits itself, rather than for a protocol instance. */
 const ofHosts: ReadonlySet<TraceEvent['type']> = new Set(['gap', 'pace', 'crashed']);
 
-/** The nodes that have a server in a run, as the room says. */
+/** The fields of a run's document entry that determine which nodes have a server in it. */
 export type ServedRun = Pick<RunEntry, 'id' | 'protocol' | 'group' | 'voters' | 'servers' | 'observers'>;
 
 /**
- * Lets in what nodes tell of instances that they have, by the room's word: nobody without a server can speak as one. All else waits
- * until the room says more, and with it what the same node tells of that run afterwards: a node may be heard before the room's word
- * on it is, and its events must stay in their order.
+ * Admits trace events only for protocol instances that the room document gives their node, so that a node
+ * without a server cannot pose as one. Other events are buffered until the document changes, because they may
+ * simply have arrived first. Later events from the same node and run are buffered too, to preserve their
+ * order.
  */
 export class Admission {
   #runs: ReadonlyMap<RunId, ServedRun> = new Map();
-  /** Runs and nodes of which some events wait. */
+  /** The run and node pairs that have buffered events. */
   #behind: ReadonlySet<string> = new Set();
   #waiting: readonly TraceEvent[] = [];
 
@@ -34,18 +35,19 @@ export class Admission {
     });
     if (early.length > 0) {
       this.#waiting = trimFairly([...this.#waiting, ...early]);
-      // Anew, or names of runs that somebody makes up would stay for good.
+      // Rebuild the set, or invented run ids would stay in it for ever.
       this.#behind = new Set(this.#waiting.map(tellerOf));
     }
     return admitted;
   }
 
-  /** The room's word on its runs. Answers with what waited for it. */
+  /** Applies the room document's runs and returns the buffered events that can now be admitted. */
   followRuns(runs: readonly ServedRun[]): readonly TraceEvent[] {
     const before = this.#runs;
     this.#runs = new Map(
       runs.map((run) => {
-        // A node that has left a group may still be telling what it did there, or be told of by others: this counts who began it, and who was seen in it.
+        // A node that has left a group may still report, directly or through others, what it did there. So
+        // include the initial voters and all earlier servers.
         const servers = [...new Set([...(before.get(run.id)?.servers ?? []), ...run.voters, ...run.servers])];
         return [run.id, { ...run, servers }];
       }),
@@ -60,14 +62,18 @@ export class Admission {
     const run = this.#runs.get(id);
     const protocol = findFacts(run?.protocol ?? '');
     if (run === undefined || protocol === null) return false;
-    // The host itself tells of all its instances together, and of what was on its way to one that it does not have.
+    // The runtime reports on all its instances together, and on messages addressed to an instance that it
+    // does not have.
     if (instance === '') return ofHosts.has(type);
     if (type === 'lost' && report === undefined) return true;
     return takesPart(run, node) && instancesAt(protocol, hasServer(run, node)).includes(instance);
   }
 }
 
-/** Keeps at most `waitingMax` events. Drops the oldest events of the nodes that have the most, so a flood evicts only its sender's. */
+/**
+ * Keeps at most `maxBufferedEvents` events. Drops the oldest events of the nodes that have the most, so a
+ * flood evicts only its sender's.
+ */
 function trimFairly(events: readonly TraceEvent[]): readonly TraceEvent[] {
   if (events.length <= waitingMax) return events;
   const counts = new Map<NodeId, number>();

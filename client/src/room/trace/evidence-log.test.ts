@@ -28,12 +28,12 @@ beforeAll(async () => {
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
-/** A pre-prepare of the liar's. */
+/** Returns a pre-prepare signed by the Byzantine node. */
 function statement(digest: string, sequence = 1, by = keys) {
   return signedBy('pre-prepare', { view: 0, sequence, digest: digest.repeat(64) }, by);
 }
 
-/** A statement of the liar's, as its host signs it. */
+/** Returns a statement by the Byzantine node, signed as its runtime would sign it. */
 async function signedBy(type: string, body: object, by = keys) {
   const part = { signer: liar, instance: 'server', statement: type, body, signature: null };
   const bytes = statementBytes(room, run, part);
@@ -73,10 +73,10 @@ function makeLog(isKnown = () => true, protocol: AnyFacts = pbft) {
   });
 }
 
-/** Some of what its nodes say is signed, and some is not. */
+/** A protocol in which some messages are signed and others are not. */
 const halfSigned: AnyFacts = { ...pbft, rules: { ...pbft.rules, sayings: () => [] } };
 
-/** Two receivers tell of so many slots that `from` told each something else. */
+/** Returns reports from two receivers that `from` sent them conflicting messages in each of `slots` slots. */
 function madeUp(from: string, slots: number): TraceEvent[] {
   return Array.from({ length: slots }, (_, i) => i + 1).flatMap((sequence) =>
     ['c', 'd'].map((node): TraceEvent => {
@@ -85,8 +85,8 @@ function madeUp(from: string, slots: number): TraceEvent[] {
   );
 }
 
-describe('what nodes tell as evidence', () => {
-  it('is shown once its signatures were found to hold, with both statements to be read', async () => {
+describe('signed evidence', () => {
+  it('lists evidence with both decoded statements once its signatures are verified', async () => {
     const log = makeLog();
     log.takeEvents([event(await statement('0'), await statement('1'))]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
@@ -107,7 +107,7 @@ describe('what nodes tell as evidence', () => {
     ]);
   });
 
-  it('is refused where it is made up, and shown when somebody else has the real one', async () => {
+  it('rejects fabricated evidence and still accepts genuine evidence afterwards', async () => {
     vi.mocked(console.warn).mockClear();
     const log = makeLog();
     const [first, second] = [await statement('0'), await statement('1')];
@@ -133,7 +133,7 @@ describe('what nodes tell as evidence', () => {
     expect(log.entries).toMatchObject([{ foundBy: 'd' }]);
   });
 
-  it('is looked at whatever else was made up in the name of who found it', async () => {
+  it("verifies genuine evidence after fabricated evidence in the same reporter's name", async () => {
     const log = makeLog();
     const [first, second] = [await statement('0'), await statement('1')];
     log.takeEvents(Array.from({ length: 20 }, () => event(first, first)));
@@ -141,7 +141,7 @@ describe('what nodes tell as evidence', () => {
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
   });
 
-  it('is looked at however much the liar tells meanwhile', async () => {
+  it('verifies genuine evidence while the Byzantine node floods the log', async () => {
     const log = makeLog();
     const [first, second] = [await statement('0'), await statement('1')];
     const madeUp = Array.from({ length: 200 }, () => event(first, first, liar));
@@ -149,7 +149,7 @@ describe('what nodes tell as evidence', () => {
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
   });
 
-  it('is not driven out by what anybody can make up', async () => {
+  it('does not let unsigned claims evict signed evidence', async () => {
     const log = makeLog(undefined, halfSigned);
     log.takeEvents([event(await statement('0'), await statement('1'))]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
@@ -158,7 +158,7 @@ describe('what nodes tell as evidence', () => {
     expect(log.entries[0]?.kind).toBe('signed');
   });
 
-  it('is shown however much was made up about the liar before', async () => {
+  it('accepts signed evidence after many unsigned claims about the same node', async () => {
     const log = makeLog(undefined, halfSigned);
     log.takeEvents(madeUp(liar, 8));
     expect(log.entries).toHaveLength(8);
@@ -166,7 +166,7 @@ describe('what nodes tell as evidence', () => {
     await vi.waitFor(() => expect(log.entries.at(-1)?.kind).toBe('signed'));
   });
 
-  it('waits until the room says what runs', async () => {
+  it('holds evidence until its run is known', async () => {
     let isKnown = false;
     const log = makeLog(() => isKnown);
     log.takeEvents([event(await statement('0'), await statement('1'))]);
@@ -176,7 +176,7 @@ describe('what nodes tell as evidence', () => {
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
   });
 
-  it('is shown of one sender no more often than a person needs', async () => {
+  it('keeps at most eight entries per sender', async () => {
     const log = makeLog();
     const many = Array.from({ length: 12 }, async (_, i) =>
       event(await statement('0', i + 1), await statement('1', i + 1), 'b', i + 1),
@@ -186,20 +186,20 @@ describe('what nodes tell as evidence', () => {
   });
 });
 
-describe('what nodes say that they were told', () => {
-  it('is nothing under a protocol that signs all that it could be', () => {
+describe('unsigned claims', () => {
+  it('ignores unsigned claims in a protocol that signs all its statements', () => {
     const log = makeLog();
     log.takeEvents(madeUp('a', 1));
     expect(log.entries).toEqual([]);
   });
 
-  it('is nothing where no server tells it: only those hear what is said to servers', () => {
+  it('ignores unsigned claims that do not come from a server', () => {
     const log = makeLog(undefined, raft);
     log.takeEvents(madeUp('a', 1).map((told) => ({ ...told, instance: 'client' })));
     expect(log.entries).toEqual([]);
   });
 
-  it('is shown as unsigned, each hearing with its receiver', () => {
+  it("lists conflicting claims as unsigned evidence with each claim's reporter", () => {
     const log = makeLog(undefined, raft);
     const told = (node: string, what: string): TraceEvent => {
       const { statements, signer, publicKey, slot, ...envelope } = event(
@@ -225,7 +225,7 @@ describe('what nodes say that they were told', () => {
 });
 
 describe('docs/evidence.md', () => {
-  /** The lines that its script prints of a saved file. */
+  /** Runs the script from docs/evidence.md on a saved file and returns its output. */
   const check = async (saved: unknown): Promise<string> => {
     const docs = await readFile(new URL('../../../../docs/evidence.md', import.meta.url), 'utf8');
     const [, script = ''] = /```js\n([\s\S]*?)```/.exec(docs) ?? [];
@@ -236,7 +236,7 @@ describe('docs/evidence.md', () => {
     return (await node(process.execPath, ['check.mjs', 'evidence.json'], { cwd: folder })).stdout;
   };
 
-  it('says with these very lines how anybody can check what was saved', async () => {
+  it('contains a script that accepts genuine saved evidence and rejects forged evidence', async () => {
     const log = makeLog();
     log.takeEvents([event(await statement('0'), await statement('1'))]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
@@ -247,12 +247,12 @@ describe('docs/evidence.md', () => {
     expect(await check([{ ...entry, sender: 'b' }])).toContain('NOT PROVEN');
     const forged = JSON.parse(JSON.stringify(entry).replace('"signature":"', '"signature":"00'));
     expect(await check([forged])).toContain('NOT PROVEN');
-    // An honest node signs thousands of statements: only those that exclude each other are told against it.
+    // A correct node signs thousands of statements. Only conflicting ones count as evidence.
     const honest = [await statement('0', 70_000), await statement('1', 70_001)];
     expect(await check([{ ...entry, statements: honest }])).toContain('NOT PROVEN');
   });
 
-  it('holds views with the same beginning, signed anew, against nobody', async () => {
+  it('does not treat new-view messages that differ only in their signatures as conflicting', async () => {
     const newView = async (digest: string, signature: number) => {
       const proposal = { view: 1, sequence: 300, digest: digest.repeat(64) };
       const prePrepare = {

@@ -14,28 +14,31 @@ import type { Verify } from '../document/signed.js';
 import { proofsMax } from '../news/messages.js';
 
 type EvidenceEvent = Extract<TraceEvent, { type: 'evidence' }>;
-/** `by`: who has told it here; another may have found it. */
+/**
+ * A piece of unverified evidence. `by` is the tab that sent it here, which may not be the node that found it.
+ */
 type Claim = { readonly event: EvidenceEvent; readonly by: NodeId };
 
-/** More of one node in one run shows nothing more. */
+/** Maximum number of signed entries per node and run. More would prove nothing further. */
 const perSenderMax = 8;
 const entriesMax = 128;
-/** Runs of which it is remembered who was proved to lie, the newest ones. */
+/** Maximum number of runs whose proven Byzantine nodes are remembered. The newest are kept. */
 const runsMax = 64;
-/** Claims of one node whose signatures wait to be checked, or whose run this tab does not know of yet. */
+/** Maximum number of claims per sender that are waiting for verification or for their run to become known. */
 const waitingMax = 32;
 
 export type EvidenceLogContext = {
-  /** The room's code, which signatures cover. */
+  /** The room's code, which is part of every signed statement. */
   readonly room: string;
   readonly verify: Verify;
-  /** The run of this id with its voters; null where the room does not say, or not yet. */
+  /** Returns a run's protocol and voters, or null if the room document does not list the run yet. */
   readonly runOf: (run: RunId) => { readonly protocol: AnyFacts; readonly voters: readonly NodeId[] } | null;
 };
 
 /**
- * The nodes' contradictions, as others tell of them. This tab checks signed statements itself, by key, signatures and contents, so a tab that
- * makes up evidence is found out. Unsigned words stand for what they are: their receiver's.
+ * Collects evidence of equivocation from nodes' reports. This tab verifies the key, signatures and contents
+ * of signed statements itself, so fabricated evidence is rejected. Unsigned evidence is only its reporters'
+ * claim.
  */
 export class EvidenceLog {
   readonly #context: EvidenceLogContext;
@@ -43,7 +46,7 @@ export class EvidenceLog {
   #waiting: readonly Claim[] = [];
   #entries: readonly Evidence[] = [];
   #proofs: readonly EvidenceEvent[] = [];
-  /** Longer than the entries are there. */
+  /** The proven Byzantine nodes of each run. They are remembered even after their entries are evicted. */
   readonly #proved = new Map<RunId, ReadonlySet<NodeId>>();
   #isAtWork = false;
 
@@ -51,17 +54,19 @@ export class EvidenceLog {
     this.#context = context;
   }
 
-  /** In the order in which they came to this tab; another array when there is another. */
+  /** The evidence in order of arrival. The array is replaced whenever it changes. */
   get entries(): readonly Evidence[] {
     return this.#entries;
   }
 
-  /** The newest signed entries, as somebody is told them who has not heard of them. */
+  /** The newest signed evidence, as the events to send to a tab that has not seen them. */
   get proofs(): readonly TraceEvent[] {
     return this.#proofs;
   }
 
-  /** Nodes whose own signatures prove a lie in this run, as this tab has checked. */
+  /**
+   * Returns the nodes whose equivocation in this run has been proven by signatures that this tab verified.
+   */
   provedLiars(run: RunId): ReadonlySet<NodeId> {
     return this.#proved.get(run) ?? nobody;
   }
@@ -74,7 +79,10 @@ export class EvidenceLog {
     this.takeClaims(events);
   }
 
-  /** Takes evidence; `by`: who passes it on, where that is not whoever found it. */
+  /**
+   * Queues evidence events for verification. `by` is the tab that forwarded them, if it is not the node that
+   * found them.
+   */
   takeClaims(events: readonly TraceEvent[], by?: NodeId): void {
     const claims = events.flatMap((event) =>
       event.type === 'evidence' ? [{ event, by: by ?? event.node }] : [],
@@ -84,13 +92,16 @@ export class EvidenceLog {
     if (!this.#isAtWork) this.#judgeNext();
   }
 
-  /** A server's own word on what it was told, where the protocol has something that is said to each and signed by nobody. */
+  /**
+   * Returns true for a server's report of an unsigned message, in a protocol whose unsigned messages can be
+   * checked for equivocation.
+   */
   #isHearsay({ type, run, instance }: TraceEvent): boolean {
     if (type !== 'told' || instance !== serverInstance) return false;
     return this.#context.runOf(run)?.protocol.rules.sayings !== undefined;
   }
 
-  /** One after the other: checking signatures may take the page's own time. */
+  /** Verifies claims one at a time, because signature checks may run on the page's thread. */
   #judgeNext(): void {
     const next = this.#next();
     this.#isAtWork = next !== undefined;
@@ -102,7 +113,7 @@ export class EvidenceLog {
     });
   }
 
-  /** Takes out the first claim that can be judged. */
+  /** Removes and returns the first claim whose run is known. */
   #next(): readonly [EvidenceEvent, ClaimedEvidence | null] | undefined {
     this.#waiting = this.#waiting.filter(({ event }) => !this.#isKnown(event));
     for (const claim of this.#waiting) {
@@ -115,7 +126,10 @@ export class EvidenceLog {
     return undefined;
   }
 
-  /** Whether it would show nothing new. Only signed entries count: unsigned ones would keep the proof out. */
+  /**
+   * Returns true if the evidence would add nothing new. Only signed entries count, or unsigned ones could
+   * block a real proof.
+   */
   #isKnown({ run, signer, slot }: EvidenceEvent): boolean {
     const same = this.#entries.filter(
       (entry) => entry.kind === 'signed' && entry.run === run && entry.sender === signer,
@@ -125,9 +139,9 @@ export class EvidenceLog {
 
   #judged(event: EvidenceEvent, claimed: ClaimedEvidence | null): void {
     if (claimed === null) {
-      // The tab that passed it on may have made it up in that node's name: nobody is listened to less for it.
+      // The forwarding tab may have fabricated it in that node's name, so the node is not penalised.
       console.warn(
-        `${event.node} tells as evidence what proves nothing against ${event.signer} (${event.slot})`,
+        `${event.node} reported invalid evidence against ${event.signer} (${event.slot})`,
       );
       return;
     }
@@ -153,14 +167,17 @@ export class EvidenceLog {
 
   #add(entry: Evidence): void {
     const entries = [...this.#entries, entry];
-    // Unsigned entries go first: anybody can make them up, and they must not drive out proofs.
+    // Evict unsigned entries first. Any node can fabricate them, so they must not displace proofs.
     const unsigned = entries.findIndex(({ kind }) => kind === 'unsigned');
     if (entries.length > entriesMax) entries.splice(Math.max(unsigned, 0), 1);
     this.#entries = entries;
   }
 }
 
-/** For each node by itself: a liar that makes claims up without end would drive out those that prove its lies. */
+/**
+ * Keeps the newest claims of each sender separately, so that a Byzantine node cannot displace evidence
+ * against it by flooding.
+ */
 function newestOfEach(claims: readonly Claim[]): readonly Claim[] {
   const counts = new Map<NodeId, number>();
   const isKept = ({ by }: Claim): boolean => {
@@ -173,7 +190,10 @@ function newestOfEach(claims: readonly Claim[]): readonly Claim[] {
 
 const nobody: ReadonlySet<NodeId> = new Set();
 
-/** Answers with the claim where the id is the key's, and the key has signed both statements; else with null. */
+/**
+ * Calls `done` with the claim if the signer's id matches the key and the key signed both statements, and with
+ * null otherwise.
+ */
 function holds(
   claimed: ClaimedEvidence | null,
   verify: Verify,
@@ -197,7 +217,7 @@ function shown({ bytes, signature, from, says }: ReadStatement): SignedStatement
   };
 }
 
-/** Plain data as JSON; what is binary in hexadecimal. */
+/** Converts plain data to JSON, encoding binary values as hex. */
 function readable(value: unknown): Json {
   if (value instanceof Uint8Array) return bytesToHex(value);
   if (Array.isArray(value)) return value.map(readable);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { FaultCounts } from './fault-counts.js';
 
-test('what a fault touched is added up over all nodes, by what each has told last', () => {
+test("sums each fault's count over the latest report from every node", () => {
   const counts = new FaultCounts();
   counts.takeCounts('n1', { f: 3 });
   counts.takeCounts('n2', { f: 4, g: 1 });

@@ -1,9 +1,9 @@
 import type { NodeId } from '@quorate/shared/core';
 
-/** Messages that each fault has touched at a node. */
+/** The number of messages that each fault has affected at one node, by fault id. */
 export type Touched = { readonly [fault: string]: number };
 
-/** How many messages each fault has touched, as the nodes tell. */
+/** Aggregates the nodes' reports of how many messages each fault has affected. */
 export class FaultCounts {
   readonly #touched = new Map<NodeId, Touched>();
 
@@ -11,14 +11,14 @@ export class FaultCounts {
     this.#touched.set(node, counts);
   }
 
-  /** At all nodes together. */
+  /** Returns the number of messages that a fault has affected across all nodes. */
   of(fault: string): number {
     let sum = 0;
     for (const counts of this.#touched.values()) sum += counts[fault] ?? 0;
     return sum;
   }
 
-  /** A tab that the room remembers no more. */
+  /** Discards the counts of a tab that the room has forgotten. */
   forget(node: NodeId): void {
     this.#touched.delete(node);
   }

@@ -2,10 +2,10 @@ import type { NodeId } from '@quorate/shared/core';
 import type { Shown } from '../../api/types.js';
 import { type RoomDocument, type RunEntry, runsOn } from '../document/document.js';
 
-/** In a larger room, clients of a run are not followed: each would be heard by all. */
+/** In rooms larger than this, clients' traces are not followed, because each would be sent to every tab. */
 const clientsFollowedMax = 12;
 
-/** What a page shows, or a script of it wants: that asks for all runs. */
+/** Which traces a page needs: those that it shows, or `all` when a script has asked for every run. */
 export type Wanted = Shown | 'all';
 
 export type Followers = {
@@ -13,15 +13,15 @@ export type Followers = {
   readonly self: NodeId;
   readonly shown: Wanted;
   readonly inView: RunEntry | null;
-  /** Whether others ask this tab for a node's trace once its own tab has gone. */
+  /** Returns whether this tab is the one that serves a node's trace after that node's tab has gone. */
   readonly isKept: (node: NodeId) => boolean;
-  /** All that have been in the room. */
+  /** All tabs that have been in the room. */
   readonly tabs: readonly NodeId[];
 };
 
 /**
- * The nodes whose traces a page follows: those that it shows, or else its own; and the voters for which it speaks once they are closed, also
- * while nobody sees it.
+ * Returns the nodes whose traces a page follows: the ones that it shows, plus the voters whose traces it
+ * backs up. The backups are followed even while the page is hidden.
  */
 export function followedNodes(followers: Followers): ReadonlySet<NodeId> {
   const { document, self, shown, inView, isKept, tabs } = followers;

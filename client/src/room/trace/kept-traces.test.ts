@@ -12,7 +12,7 @@ const chunk = (life: number, number: number, story = 1, noise = 1): TraceChunk =
 });
 const numbers = (chunks: readonly TraceChunk[]) => chunks.map(({ life, number }) => `${life}.${number}`);
 
-test('a trace is read from any place in it, over all lives', () => {
+test('returns the chunks after any cursor, across incarnations', () => {
   const traces = new KeptTraces();
   for (const each of [chunk(1, 1), chunk(1, 2), chunk(5, 1), chunk(5, 2)]) traces.add('n', each);
   expect(numbers(traces.after('n', beginning))).toEqual(['1.1', '1.2', '5.1', '5.2']);
@@ -21,7 +21,7 @@ test('a trace is read from any place in it, over all lives', () => {
   expect(traces.after('other', beginning)).toEqual([]);
 });
 
-test('what is there already is no news, and what comes late takes its place', () => {
+test('ignores duplicate chunks and inserts late ones in order', () => {
   const traces = new KeptTraces();
   expect([chunk(2, 1), chunk(2, 1), chunk(1, 9), chunk(2, 2)].map((each) => traces.add('n', each))).toEqual([
     true,
@@ -32,14 +32,14 @@ test('what is there already is no news, and what comes late takes its place', ()
   expect(numbers(traces.after('n', beginning))).toEqual(['1.9', '2.1', '2.2']);
 });
 
-test('of noise the newest is kept, and of the rest what is newest last', () => {
+test('keeps only the newest detail events and evicts the oldest chunks at the size limit', () => {
   const traces = new KeptTraces();
   for (let i = 1; i <= 20; i += 1) traces.add('n', chunk(1, i, 1_000, 8 * 1024));
   const loud = (): readonly number[] =>
     traces.after('n', beginning).flatMap(({ number, noise }) => (noise === null ? [] : [number]));
   expect(loud()).toEqual([13, 14, 15, 16, 17, 18, 19, 20]);
   expect(traces.after('n', beginning)).toHaveLength(20);
-  // However much there is in it, the newest chunk is whole: a node's state stands there.
+  // The newest chunk is kept whole whatever its size, because it contains the node's state.
   traces.add('n', chunk(1, 21, 1, megabyte));
   expect(loud()).toEqual([21]);
   for (let i = 22; i <= 60; i += 1) traces.add('n', chunk(1, i, megabyte / 2));

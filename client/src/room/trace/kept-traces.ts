@@ -1,25 +1,28 @@
 import { forgetOldest, type NodeId } from '@quorate/shared/core';
 import type { TraceChunk } from '../../node/index.js';
 
-/** All that is kept of their stories, in bytes. Nodes share it. */
+/** The total size limit for essential events, in bytes. It is divided equally among the nodes. */
 const bytesMax = 64 * 1024 * 1024;
-/** So many share it at least. */
+/** The size limit is divided into at least this many shares. */
 const sharersMin = 8;
 const nodesMax = 256;
-/** Of each node's noise the newest is kept, in bytes: some thousand events. It is all that whoever comes late has to read. */
+/**
+ * The size limit for each node's detail events, in bytes: a few thousand events. It bounds how much a late
+ * reader has to decode.
+ */
 const noiseBytesMax = 64 * 1024;
 
-/** A place in a node's trace: after this chunk of this life. */
+/** A position in a node's trace: just after the chunk with this incarnation and number. */
 export type Cursor = readonly [life: number, number: number];
 
 export const beginning: Cursor = [0, 0];
 
-/** One node's trace, the newest of it. */
+/** The retained part of one node's trace. */
 class KeptTrace {
   readonly #chunks: TraceChunk[] = [];
   #storyBytes = 0;
   #noiseBytes = 0;
-  /** Chunks before this place have lost their noise. */
+  /** Chunks before this index have had their detail events dropped. */
   #quiet = 0;
 
   get newest(): Cursor {
@@ -27,7 +30,7 @@ class KeptTrace {
     return last === undefined ? beginning : [last.life, last.number];
   }
 
-  /** Answers false where it is there already. */
+  /** Inserts a chunk in order. Returns false if it is a duplicate. */
   add(given: TraceChunk, most: number): boolean {
     const at = this.#placeOf(given);
     const before = this.#chunks[at - 1];
@@ -39,7 +42,7 @@ class KeptTrace {
     this.#storyBytes += chunk.story.length;
     this.#noiseBytes += chunk.noise?.length ?? 0;
     while (this.#noiseBytes > noiseBytesMax && this.#quiet < this.#chunks.length - 1) this.#dropNoise();
-    // Cut in large pieces: a shift for each chunk would cost the square.
+    // Evict in large batches; shifting once per chunk would take quadratic time.
     if (this.#storyBytes > most) this.#cut(most / 2);
     return true;
   }
@@ -48,7 +51,10 @@ class KeptTrace {
     return this.#chunks.slice(this.#placeOf({ life, number }));
   }
 
-  /** How many chunks are not after this one: nearly always all, so it is looked for from the end. */
+  /**
+   * Returns the number of chunks at or before this position. That is nearly always all of them, so the search
+   * starts from the end.
+   */
   #placeOf({ life, number }: Pick<TraceChunk, 'life' | 'number'>): number {
     return this.#chunks.findLastIndex((chunk) => !isAfter(chunk, { life, number })) + 1;
   }
@@ -74,19 +80,22 @@ class KeptTrace {
   }
 }
 
-/** A story that came over a link is a part of its frame, and would keep all of that in memory. */
+/**
+ * Drops a chunk's detail events. The essential bytes are copied, because a view into a received frame would
+ * keep the whole frame in memory.
+ */
 function withoutNoise(chunk: TraceChunk): TraceChunk {
   return { ...chunk, story: chunk.story.slice(), noise: null };
 }
 
-/** The traces of nodes as they told them, unread: this tab's own, and those that it follows. */
+/** Stores encoded trace chunks for this tab's node and for the nodes that it follows. */
 export class KeptTraces {
   readonly #traces = new Map<NodeId, KeptTrace>();
 
-  /** Answers false where it is there already. */
+  /** Stores a chunk of a node's trace. Returns false if it is a duplicate. */
   add(node: NodeId, chunk: TraceChunk): boolean {
     const trace = this.#traces.get(node) ?? new KeptTrace();
-    // The one that told last is the last to be forgotten.
+    // Reinsert the entry so that the least recently active node is evicted first.
     this.#traces.delete(node);
     this.#traces.set(node, trace);
     forgetOldest(this.#traces, nodesMax);
@@ -97,12 +106,12 @@ export class KeptTraces {
     return this.#traces.get(node)?.newest ?? beginning;
   }
 
-  /** The part of a node's trace after a place in it, as far as this tab has it. */
+  /** Returns the stored chunks of a node's trace that come after the cursor. */
   after(node: NodeId, cursor: Cursor): readonly TraceChunk[] {
     return this.#traces.get(node)?.after(cursor) ?? [];
   }
 
-  /** A tab that the room remembers no more. */
+  /** Discards the trace of a tab that the room has forgotten. */
   forget(node: NodeId): void {
     this.#traces.delete(node);
   }

@@ -2,7 +2,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
 import { ObservedRuns } from './observed-runs.js';
 
-/** A leader of `run` says how it is. */
+/** Returns a state event in which `node` leads `run`. */
 function leads(run: string, node: string, reign: number): TraceEvent {
   return {
     node,
@@ -30,7 +30,7 @@ function leads(run: string, node: string, reign: number): TraceEvent {
   };
 }
 
-test('what is seen of one run says nothing of another, and a run that has stopped is forgotten', () => {
+test("keeps each run's state separate and forgets a run that has stopped", () => {
   const observed = new ObservedRuns('b', () => true);
   observed.takeEvents([leads('one', 'a', 9), leads('two', 'b', 2), leads('three', 'c', 5)], ['one', 'two']);
   expect(observed.of('one')?.fromOutside(null)).toMatchObject({ leader: 'a', reign: 9 });

@@ -2,7 +2,7 @@ import type { NodeId, RunId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { Observed } from './observed.js';
 
-/** The newest that this tab has seen of each run that is on: events of two of them never meet. */
+/** Tracks the latest observed state of each active run, keeping different runs' events separate. */
 export class ObservedRuns {
   readonly #self: NodeId;
   readonly #isUp: (node: NodeId) => boolean;
@@ -13,12 +13,12 @@ export class ObservedRuns {
     this.#isUp = isUp;
   }
 
-  /** Everything seen of a run; null where nothing was yet. */
+  /** Returns the observed state of a run, or null if nothing has been observed yet. */
   of(run: RunId): Observed | null {
     return this.#runs.get(run) ?? null;
   }
 
-  /** Takes a batch; `on` are the runs that the room has now: what is told of others counts for nothing. */
+  /** Processes a batch of events. Events and state of runs that are not in `activeRuns` are discarded. */
   takeEvents(events: readonly TraceEvent[], on: readonly RunId[]): void {
     for (const id of [...this.#runs.keys()]) if (!on.includes(id)) this.#runs.delete(id);
     for (const id of on)
@@ -31,7 +31,10 @@ export class ObservedRuns {
     for (const observed of this.#runs.values()) for (const node of nodes) observed.forget(node);
   }
 
-  /** This tab's node lost its memory: what it was says nothing of the one that takes its place. */
+  /**
+   * Discards the state of this tab's own node after a crash, since it says nothing about the next
+   * incarnation.
+   */
   forgetOwn(): void {
     for (const observed of this.#runs.values()) observed.forgetOwn();
   }

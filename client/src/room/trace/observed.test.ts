@@ -23,22 +23,22 @@ const gone = new Set<string>();
 const isUp = (node: string): boolean => !gone.has(node);
 beforeEach(() => gone.clear());
 
-describe('what a tab has seen of a run', () => {
-  test('is its own server, with the digest of what was applied last', () => {
+describe('ObservedRun', () => {
+  test("reports its own server's state with the latest applied digest", () => {
     const seen = new Observed('r', 'me', isUp);
     seen.takeEvent(event('me', { ...state('follower', 2, 'other', 3), applied: [3, 'abc'] }));
     seen.takeEvent(event('me', state('leader', 9, 'me', 9), 'another run'));
     expect(seen.own()).toMatchObject({ role: 'follower', reign: 2, commitIndex: 3, digest: 'abc' });
   });
 
-  test('is nothing once the node lost its memory', () => {
+  test('reports an empty status after its own node crashes', () => {
     const seen = new Observed('r', 'me', isUp);
     seen.takeEvent(event('me', state('leader', 2, 'me', 3)));
     seen.forgetOwn();
     expect(seen.own()).toEqual(nothingSeen);
   });
 
-  test('is the newest leader’s word for a tab without a vote, whatever followers and old leaders say', () => {
+  test("reports the newest leader's state to a non-voter, ignoring followers and old leaders", () => {
     const seen = new Observed('r', 'me', isUp);
     seen.takeEvent(event('new', state('leader', 5, 'new', 7)));
     seen.takeEvent(event('old', state('leader', 4, 'old', 99)));
@@ -49,7 +49,7 @@ describe('what a tab has seen of a run', () => {
     expect(seen.fromOutside('client')).toMatchObject({ ...told, leader: null });
   });
 
-  test('names no leader that is gone, though this node follows it still', () => {
+  test('reports no leader when the leader is down, even if this node still follows it', () => {
     const seen = new Observed('r', 'me', isUp);
     seen.takeEvent(event('me', state('follower', 2, 'other', 3)));
     expect(seen.own().leader).toBe('other');

@@ -2,7 +2,7 @@ import { leaderAmong, leads, type NodeId, type Observation, serverInstance } fro
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { NodeSummary, Status } from '../../api/types.js';
 
-/** The part of `status()` about a node, or about a cluster seen from without. */
+/** The fields of `status()` that describe one node, or a cluster as seen by a non-voter. */
 export type Seen = Pick<
   Status,
   'role' | 'reign' | 'leader' | 'lastIndex' | 'commitIndex' | 'appliedIndex' | 'digest'
@@ -18,31 +18,40 @@ export const nothingSeen: Seen = {
   digest: null,
 };
 
-/** Members of the cluster: `incoming` are the next voters while two sets overlap, `learners` have no vote yet. */
+/**
+ * A cluster's members. `incoming` is the new voter set during a membership change, and `learners` cannot vote
+ * yet.
+ */
 export type Membership = Pick<Status, 'voters' | 'incoming' | 'learners'>;
 
-/** How far a node's log goes, as it last told. */
+/** The extent of a node's log, as that node last reported it. */
 export type Survivor = { readonly node: string; readonly lastIndex: number; readonly committedIndex: number };
 
-/** The newest that this tab has seen of one run: of its own server, and of whoever leads. */
+/**
+ * The latest state that this tab has observed in one run: its own server's, the leader's, and every other
+ * node's.
+ */
 export class Observed {
   readonly #run: string;
   readonly #self: string;
   readonly #isUp: (node: NodeId) => boolean;
   #own: NodeSummary | null = null;
-  /** The newest of this node's lives; what is told of an earlier one comes late. */
+  /** The newest incarnation of this tab's node. Events from earlier ones are stale. */
   #life = 0;
   #lastLeader: { readonly node: NodeId; readonly observation: Observation } | null = null;
   readonly #newest = new Map<string, NodeSummary>();
 
-  /** `isUp`: whether a node runs, as far as the room knows. */
+  /** `isUp` returns whether a node is running, as far as the room knows. */
   constructor(run: string, self: string, isUp: (node: NodeId) => boolean) {
     this.#run = run;
     this.#self = self;
     this.#isUp = isUp;
   }
 
-  /** The node lost its memory: what it was says nothing of the one that takes its place. */
+  /**
+   * Discards the state of this tab's own node after a crash, since it says nothing about the next
+   * incarnation.
+   */
   forgetOwn(): void {
     this.#own = null;
   }
@@ -70,7 +79,10 @@ export class Observed {
     return this.#lastLeader?.observation ?? null;
   }
 
-  /** This node's own server, as it last told; it may follow a leader that is gone until it misses it. */
+  /**
+   * Returns the latest status of this node's own server. The leader is null if it is down, even while the
+   * server still follows it.
+   */
   own(): Seen {
     if (this.#own === null) return nothingSeen;
     const { role, reign, leader, lastIndex, commitIndex, appliedIndex } = this.#own.observation;
@@ -86,7 +98,10 @@ export class Observed {
     };
   }
 
-  /** The cluster as its leader tells, or while nobody leads as the last one did: for tabs without a vote. */
+  /**
+   * Returns the cluster's status for a non-voter, as reported by the current leader or, if there is none, by
+   * the last one.
+   */
   fromOutside(role: string | null): Seen {
     const leader = leaderAmong(
       [...this.#newest].flatMap(([node, { observation }]) => (this.#isUp(node) ? [[node, observation]] : [])),
@@ -97,23 +112,28 @@ export class Observed {
     return { ...nothingSeen, role, reign, leader, lastIndex, commitIndex };
   }
 
-  /** The last words decided, as whoever has decided most tells them; one that is gone may have been the last to know. */
+  /**
+   * Returns the most recently decided commands, from the node that has decided the most. That includes nodes
+   * that have since gone.
+   */
   decided(): readonly string[] {
     const told = [...this.#newest.values()].filter(({ decided }) => decided.length > 0);
     return told.toSorted((one, other) => decidedBy(other) - decidedBy(one))[0]?.decided ?? [];
   }
 
-  /** The highest index that some node has last told to be committed. */
+  /** The highest commit index in any node's latest report. */
   get committed(): number {
     return Math.max(0, ...[...this.#newest.values()].map(({ observation }) => observation.commitIndex));
   }
 
-  /** Every node, as it last told of itself. */
+  /** Returns each node's latest summary. */
   nodes(): { readonly [node: string]: NodeSummary } {
     return Object.fromEntries(this.#newest);
   }
 
-  /** The voters as the newest reign tells them; `initial` where the protocol says nothing of it. */
+  /**
+   * Returns the membership reported in the newest epoch, or `initial` if the protocol does not report one.
+   */
   membership(initial: readonly string[]): Membership {
     const observation = this.#own?.observation ?? null;
     const own = observation?.voters === undefined ? null : observation;
@@ -126,7 +146,10 @@ export class Observed {
     };
   }
 
-  /** The one of these nodes whose log is the most up to date (section 5.4.1), or null where none has told of its log. */
+  /**
+   * Returns the node with the most up-to-date log (Raft §5.4.1), or null if none of these nodes has reported
+   * its log.
+   */
   mostAdvanced(nodes: readonly string[]): Survivor | null {
     let best: { readonly reign: number; readonly survivor: Survivor } | null = null;
     for (const node of nodes) {
@@ -142,7 +165,7 @@ export class Observed {
   }
 }
 
-/** How many entries it has committed, or broadcasts it has delivered. */
+/** Returns the number of entries that a node has committed, or of broadcasts that it has delivered. */
 function decidedBy({ observation: { commitIndex, detail } }: NodeSummary): number {
   return commitIndex + Number(detail['delivered'] ?? 0);
 }

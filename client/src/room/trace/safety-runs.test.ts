@@ -4,7 +4,9 @@ import { SafetyRuns } from './safety-runs.js';
 
 const voters = ['a', 'b', 'c', 'd'];
 
-/** How many liars the panel says that a run of these options bears. */
+/**
+ * Returns the number of Byzantine nodes that the verdict reports as tolerated for a run with these options.
+ */
 function borneBy(protocol: string, options: unknown): number | undefined {
   const run = { id: 'run', protocol, voters, options, salvaged: null };
   const runs = new SafetyRuns();
@@ -12,18 +14,18 @@ function borneBy(protocol: string, options: unknown): number | undefined {
   return runs.verdict(run, [])?.liarsTolerated;
 }
 
-describe('the liars that the rules of a run bear', () => {
-  it('are f under PBFT, with reads of the stores as well: those cost liveness alone', () => {
+describe('the number of tolerated Byzantine nodes', () => {
+  it('is f for PBFT, even with the read-only optimisation', () => {
     expect(borneBy('pbft', {})).toBe(1);
     expect(borneBy('pbft', { readOnlyOptimisation: true })).toBe(1);
   });
 
-  it('are none where nothing is signed', () => {
+  it('is zero for Raft', () => {
     expect(borneBy('raft', {})).toBe(0);
   });
 });
 
-describe('conflicting reports of the PBFT replicas c and d', () => {
+describe('conflicting reports from PBFT replicas c and d', () => {
   function agreement(liars: readonly string[], removed: readonly string[]): string | undefined {
     const run = { id: 'run', protocol: 'pbft', voters, options: {}, salvaged: null };
     const at = { run: 'run', instance: 'server', life: 1, seq: 1, count: 1, clock: 1, atMs: 1, wallMs: 1 };
@@ -42,10 +44,10 @@ describe('conflicting reports of the PBFT replicas c and d', () => {
     { liars: [], removed: ['c'] },
     { liars: ['a'], removed: ['b', 'c'] },
   ])(
-    'are discounted if c is Byzantine or removed and nothing else explains them: %j',
+    'are ignored if c is Byzantine or removed and nothing else explains them: %j',
     ({ liars, removed }) => {
       expect(agreement([], [])).toBe('broken');
-      expect(agreement(liars, removed)).toBe('untold');
+      expect(agreement(liars, removed)).toBe('unchecked');
     },
   );
 

@@ -4,7 +4,7 @@ import { findFacts } from '@quorate/shared/facts';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { Safety } from '../../api/types.js';
 
-/** A run whose reports are judged. */
+/** The description of a run whose invariants are checked. */
 export type JudgedRun = {
   readonly id: RunId;
   readonly protocol: string;
@@ -15,11 +15,17 @@ export type JudgedRun = {
 
 type Case = { readonly judge: ReportJudge; said: { readonly liars: string; readonly judged: Judged } | null };
 
-/** The judges of the runs that are on, and of the last one: what was found must be there to be looked at when it stops. */
+/**
+ * Checks the invariants of the active runs. The last run's results are kept after it stops, so that they can
+ * still be inspected.
+ */
 export class SafetyRuns {
   readonly #cases = new Map<RunId, Case>();
 
-  /** Takes a batch; a run that is new here is judged by all that is held of it. */
+  /**
+   * Processes a batch of events. A newly seen run is first checked against all the events that this tab has
+   * stored.
+   */
   takeEvents(
     events: readonly TraceEvent[],
     runs: readonly JudgedRun[],
@@ -41,14 +47,16 @@ export class SafetyRuns {
   }
 
   /**
-   * Returns the verdict on a run, or null if it was not checked. Reports of `liars` and `removed` nodes are discounted, except as
-   * `keepViolations` describes. `liars` lists proven nodes before revealed ones, each in the order in which they became known.
+   * Returns the verdict on a run, or null if it was not checked. Reports from `byzantineNodes` and `removed`
+   * nodes are ignored, except as `keepViolations` describes. `byzantineNodes` lists proven nodes before
+   * revealed ones, each in the order in which they became known.
    */
   verdict(run: JudgedRun, liars: readonly NodeId[], removed: readonly NodeId[] = []): Safety | null {
     const found = this.#cases.get(run.id);
     const protocol = findFacts(run.protocol);
     if (found === undefined || protocol === null) return null;
-    // Options cost progress under liars, never a rule: so what it bears at its best is what these rules bear.
+    // Options can affect liveness under Byzantine faults but never safety, so the default options give the
+    // tolerance for these invariants.
     const borne = protocol.bears.liars?.(run.voters.length, protocol.parseOptions({})) ?? 0;
     const key = `${liars.join()} ${removed.join()}`;
     if (found.said?.liars !== key) {
@@ -58,7 +66,10 @@ export class SafetyRuns {
     return { ...found.said.judged, run: run.id, liarsTolerated: borne, leftOut: liars };
   }
 
-  /** Begins with the events that this tab holds already: neighbours may have brought some before the run was known. */
+  /**
+   * Starts checking a run with the events already stored, since some may have arrived before the run was
+   * known.
+   */
   #open({ id, protocol, options, salvaged }: JudgedRun, held: readonly TraceEvent[]): void {
     const judge = new ReportJudge(findFacts(protocol)?.rules.ofReports?.(options) ?? [], salvaged?.node);
     for (const event of held) if (event.run === id) judge.take(event);

@@ -8,7 +8,7 @@ function event(seq: number, change: Partial<Pick<TraceEvent, 'node' | 'life'>> =
   return { type: 'timerFired', timer: 'election', seq, ...envelope, ...change };
 }
 
-/** A tab whose room has a run where one node votes. */
+/** Creates the telemetry of a tab in a room with a single-voter run. */
 function inRoom(): Telemetry {
   const telemetry = new Telemetry(20_000);
   telemetry.followRuns([
@@ -17,8 +17,8 @@ function inRoom(): Telemetry {
   return telemetry;
 }
 
-describe('what another node tells', () => {
-  test('is only about itself, and what is no event is left out, counted and named', () => {
+describe('receiving trace events', () => {
+  test('drops and reports invalid events and events about other nodes', () => {
     const telemetry = inRoom();
     const wrong = telemetry.heard('n1', [
       event(1),
@@ -29,19 +29,19 @@ describe('what another node tells', () => {
       event(3),
     ]);
     expect(telemetry.events()).toEqual([event(1), event(3)]);
-    expect(wrong).toBe('4 of 6 trace events, the first state whose observation is wrong');
+    expect(wrong).toBe('4 of 6 trace events are invalid; the first: state has an invalid field: observation');
     expect(telemetry.heard('n1', [event(4)])).toBeNull();
   });
 
-  test('may be of a kind that only newer tabs know, which is passed over', () => {
+  test('skips event types from newer versions without an error', () => {
     const telemetry = inRoom();
     expect(telemetry.heard('n1', [event(1), { ...event(2), type: 'suspected' }])).toBeNull();
     expect(telemetry.events()).toEqual([event(1)]);
   });
 });
 
-describe('the trace of a tab', () => {
-  test('is told to listeners in batches, until they go', () => {
+describe('the trace buffer', () => {
+  test('emits events to listeners in batches until they unsubscribe', () => {
     const telemetry = inRoom();
     const batches: (readonly TraceEvent[])[] = [];
     const stop = telemetry.on((events) => batches.push(events));
@@ -51,7 +51,7 @@ describe('the trace of a tab', () => {
     expect(batches).toEqual([[event(1), event(2)]]);
   });
 
-  test('answers what came after a number, counted over all it has seen, and is bounded', () => {
+  test('returns events after an absolute position and bounds the buffer', () => {
     const telemetry = inRoom();
     for (let batch = 0; batch < 300; batch++) {
       telemetry.heard(

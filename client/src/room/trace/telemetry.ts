@@ -4,7 +4,7 @@ import { Admission, type ServedRun } from './admission.js';
 
 export type TraceListener = (events: readonly TraceEvent[]) => void;
 
-/** Events that nodes have told, as this tab has read them: bounded, in order of arrival. */
+/** A bounded buffer of the validated trace events that this tab has received, in order of arrival. */
 export class Telemetry {
   readonly #admission = new Admission();
   readonly #listeners = new Set<TraceListener>();
@@ -16,14 +16,14 @@ export class Telemetry {
     this.#eventsMax = eventsMax;
   }
 
-  /** The room's word on its runs: who has no server in one is not heard as one. */
+  /** Applies the room document's runs, which determine whose events are admitted as a server's. */
   followRuns(runs: readonly ServedRun[]): void {
     this.#keep(this.#admission.followRuns(runs));
   }
 
   /**
-   * A node's events. It speaks only for itself, and kinds that only newer tabs know are passed over. Answers with what was wrong
-   * with those that were dropped, or null.
+   * Validates and stores events from a node. A node may report only about itself, and event types from newer
+   * versions are skipped. Returns a description of any invalid events, or null.
    */
   heard(from: NodeId, values: readonly unknown[]): string | null {
     const events: TraceEvent[] = [];
@@ -31,21 +31,24 @@ export class Telemetry {
     for (const value of values) {
       const read = readEvent(value);
       if (read.kind === 'bad') wrong.push(read.why);
-      else if (read.event.node !== from) wrong.push('an event of another node');
+      else if (read.event.node !== from) wrong.push('an event from another node');
       else if (read.kind === 'event') events.push(read.event);
     }
     this.#keep(this.#admission.admit(events));
     return wrong.length === 0
       ? null
-      : `${wrong.length} of ${values.length} trace events, the first ${wrong[0]}`;
+      : `${wrong.length} of ${values.length} trace events are invalid; the first: ${wrong[0]}`;
   }
 
-  /** The events held, or those after number `since`, counted over all that this tab has read. */
+  /**
+   * Returns the buffered events, skipping the first `since` of all the events that this tab has ever
+   * received.
+   */
   events(since = 0): readonly TraceEvent[] {
     return this.#events.slice(Math.max(0, since - this.#forgotten));
   }
 
-  /** How many events this tab has read, those no longer held included. */
+  /** The total number of events received, including those already evicted. */
   get seen(): number {
     return this.#forgotten + this.#events.length;
   }
@@ -58,7 +61,7 @@ export class Telemetry {
   #keep(events: readonly TraceEvent[]): void {
     if (events.length === 0) return;
     for (const event of events) this.#events.push(event);
-    // Cut in large pieces: a shift for each event would cost the square.
+    // Evict in large batches; shifting once per event would take quadratic time.
     if (this.#events.length > this.#eventsMax * 1.25) {
       const surplus = this.#events.length - this.#eventsMax;
       this.#events = this.#events.slice(surplus);

@@ -17,22 +17,30 @@ import { TraceFollower } from './trace-follower.js';
 import { TraceReader } from './trace-reader.js';
 import { wayTo } from './way-to.js';
 
-/** Events that are kept once they are read: some minutes of a class in slow motion, some seconds at real time. */
+/** Maximum number of decoded events to keep: a few minutes in slow motion, or a few seconds at full speed. */
 const eventsMax = 20_000;
-/** The newest of each node, for whoever begins to listen. Each takes some kilobytes. */
+/** Maximum number of summaries kept for new listeners. Each takes a few kilobytes. */
 const summariesMax = 128;
-/** An answer that tells a longer time than this is of the past. */
+/** A response that spans more time than this is treated as backlog rather than live events. */
 const pastMs = 2_000;
-/** Everybody hears of this node at most so often: forty are told, and where forty come at once, nobody answers each. Real ms. */
+/**
+ * The minimum interval between this node's summary broadcasts, in real ms. It also merges the replies when
+ * forty tabs join at once.
+ */
 const tellEveryMs = (): number => 400;
-/** A page that does not show what it asks for asks so seldom. Real ms. */
+/** The delay between trace requests, in real ms, for a page that is not showing those traces. */
 const unseenRestMs = 1_000;
-/** In a room of so many tabs and more, each batch is read by so many that they take more at a time. */
+/** In rooms with more tabs than this, readers wait between requests and so receive larger batches. */
 const restFromTabs = 12;
 const restMsATab = 8;
-/** A node that has told so much noise since its last keyframe gives another: what came before is soon forgotten. */
+/**
+ * A node emits a new keyframe after this many bytes of detail events, because older ones are soon dropped.
+ */
 const keyframeEveryBytes = 16 * 1024;
-/** A script that wants the trace asks for it again within this time. Real ms. */
+/**
+ * How long traces stay followed after a script asks for them, in real ms. The script is expected to ask again
+ * within that time.
+ */
 const askedAgainWithinMs = 60_000;
 
 type Summary = Extract<SystemMessage, { type: 'summary' }>;
@@ -42,28 +50,31 @@ export type TraceExchangeContext = Pick<EvidenceLogContext, 'room' | 'verify'> &
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   readonly plane: Pick<SystemPlane, 'peers' | 'send' | 'spread' | 'sendTrace' | 'refuse'>;
-  /** Whether nobody sees this page. */
+  /** Returns true if the page is not visible. */
   readonly isHidden: () => boolean;
   readonly version: () => RoomVersion | null;
   readonly runInView: () => RunEntry | null;
-  /** Whether a tab is there, as far as this one knows. */
+  /** Returns whether a tab is present, as far as this tab knows. */
   readonly isHere: (node: NodeId) => boolean;
-  /** All that have been in the room. */
+  /** Returns all tabs that have been in the room. */
   readonly tabs: () => readonly NodeId[];
   readonly linksOf: (node: NodeId) => readonly NodeId[];
-  /** How many tabs are here, this one included. */
+  /** Returns the number of present tabs, including this one. */
   readonly tabCount: () => number;
-  /** Whether it is a tab of this room, and was not removed. */
+  /** Returns whether a tab belongs to this room and was not removed. */
   readonly isKnown: (node: NodeId) => boolean;
-  /** This node's lab; null where the page only watches. */
+  /** Returns this tab's node, or null if the page only observes. */
   readonly lab: () => Pick<Lab, 'read' | 'keyframe'> | null;
 };
 
-/** This node's trace for those who follow it, theirs for this page, and everybody's summary. */
+/**
+ * Serves this node's trace to the tabs that follow it, fetches the traces that this page shows, and exchanges
+ * summaries with all tabs.
+ */
 export class TraceExchange {
-  /** The events of the nodes that this page shows. */
+  /** The trace events of the nodes that this page shows. */
   readonly telemetry = new Telemetry(eventsMax);
-  /** The newest states of all nodes, and all evidence. */
+  /** The latest state events of all nodes, and all evidence. */
   readonly summaries = new Telemetry(summariesMax);
   readonly faultCounts = new FaultCounts();
   readonly evidence: EvidenceLog;
@@ -71,12 +82,12 @@ export class TraceExchange {
   readonly #traces = new KeptTraces();
   readonly #follower: TraceFollower;
   readonly #reader: TraceReader;
-  /** This node's last word to everybody, and to those who come later. */
+  /** This node's latest summary, kept so that it can be repeated for tabs that join later. */
   #summary: Summary | null = null;
   readonly #telling: Coalesced;
   #bytesSinceKeyframe = 0;
   #isShown: Shown = 'nothing';
-  /** Until when a script wants the traces of all nodes of what runs, by the scheduler's clock. */
+  /** The scheduler time until which all active runs' traces are followed for a script. */
   #askedUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(context: TraceExchangeContext) {
@@ -88,7 +99,7 @@ export class TraceExchange {
       ...context,
       send: (to, frame) => plane.sendTrace(to, frame),
       wayTo: (node) => {
-        // For a closed tab, and for this one's own past, somebody else speaks.
+        // A backup tab serves the trace of a closed tab, and this tab's own trace from before a reload.
         const source = context.isHere(node) && node !== self ? node : this.#keeperOf(node);
         return source === null || source === self ? null : wayTo(source, plane.peers, context.linksOf);
       },
@@ -132,19 +143,22 @@ export class TraceExchange {
     );
   }
 
-  /** From now on this page shows these traces, and reads them while somebody sees it. */
+  /** Sets which traces this page shows. They are decoded while the page is visible. */
   look(shown: Shown): void {
     if (this.#isShown === shown) return;
     this.#isShown = shown;
     this.#lookNow();
   }
 
-  /** Whether this page reads stories alone. It asks and keeps as ever, so no other tab can tell. */
+  /**
+   * Sets whether this page decodes only essential events. It still requests and stores everything, so other
+   * tabs see no difference.
+   */
   skim(isSkimming: boolean): void {
     this.#reader.isSkimming = isSkimming;
   }
 
-  /** A script asks for what nodes tell of this run, null: of the one in view. It will ask again. */
+  /** Follows traces for a while because a script has asked for a run's events. Null means the run in view. */
   lookForAWhile(run: RunId | null = null): void {
     const { isHidden, runInView } = this.#context;
     const isInView = run === null || run === runInView()?.id;
@@ -160,7 +174,9 @@ export class TraceExchange {
     this.follow();
   }
 
-  /** Looks whose trace this page lacks: to be called when it shows others, when links are others, and now and then. */
+  /**
+   * Requests any traces that this page lacks. Call it when the view or the links change, and periodically.
+   */
   follow(): void {
     for (const node of this.#context.version()?.document.removed ?? []) this.faultCounts.forget(node);
     this.#follower.follow();
@@ -168,7 +184,7 @@ export class TraceExchange {
     this.#tellLab();
   }
 
-  /** Keeps what this node's lab tells. */
+  /** Stores a trace chunk from this tab's own node and serves it to followers. */
   own(chunk: TraceChunk): void {
     const { self, lab } = this.#context;
     this.#traces.add(self, chunk);
@@ -180,13 +196,13 @@ export class TraceExchange {
     lab()?.keyframe();
   }
 
-  /** Tells everybody what is new of this node. */
+  /** Broadcasts this node's latest summary to the room. */
   ownHeadlines({ events, touched }: Headlines): void {
     const { self, plane } = this.#context;
     this.summaries.heard(self, events);
     this.faultCounts.takeCounts(self, touched);
     const summary: Summary = { type: 'summary', events: [...events], touched: { ...touched } };
-    // Whoever lies is known to all at once.
+    // Evidence of equivocation is broadcast without delay.
     if (events.some(({ type }) => type === 'evidence')) return plane.spread(summary);
     this.#summary = summary;
     this.#telling.ask();
@@ -199,12 +215,12 @@ export class TraceExchange {
       this.#context.plane.refuse(from, { plane: 'system', code: 'malformed', message: wrong });
   }
 
-  /** Somebody may not have heard this node's summary. */
+  /** Broadcasts this node's summary again, for tabs that may have missed it. */
   repeatSummary(): void {
     this.#telling.ask();
   }
 
-  /** A neighbour has come, who may have heard of no lie. */
+  /** Sends this node's summary and all known proofs of equivocation to a new neighbour. */
   greet(peer: NodeId): void {
     const { plane } = this.#context;
     this.repeatSummary();
@@ -212,7 +228,7 @@ export class TraceExchange {
     if (events.length > 0) plane.send(peer, { type: 'proofs', events });
   }
 
-  /** Signatures speak for these: so a neighbour may tell what others have found. */
+  /** Handles proofs from a neighbour. They are signed, so it may forward those that other nodes found. */
   hearProofs(from: NodeId, values: readonly unknown[]): void {
     const read = values.map(readEvent);
     this.evidence.takeClaims(
@@ -221,7 +237,7 @@ export class TraceExchange {
     );
   }
 
-  /** A neighbour asks for traces, or answers. */
+  /** Handles a trace request or response from a neighbour. */
   receive(from: NodeId, frame: Uint8Array): void {
     this.#follower.receive(from, frame);
     this.#tellLab();
@@ -231,14 +247,14 @@ export class TraceExchange {
     this.#follower.linkLost(peer);
   }
 
-  /** A tab that the room remembers no more. */
+  /** Discards the data of a tab that the room has forgotten. */
   forget(node: NodeId): void {
     this.#traces.forget(node);
     this.#reader.forget(node);
     this.faultCounts.forget(node);
   }
 
-  /** Tells this node's lab whether somebody reads its trace as it comes. */
+  /** Informs this tab's node whether its trace has a live reader. */
   #tellLab(): void {
     const restMs = this.#follower.restMsFor(this.#context.self) ?? unseenRestMs;
     this.#context.lab()?.read(this.#shown !== 'nothing' || restMs < unseenRestMs);
@@ -262,7 +278,10 @@ export class TraceExchange {
     });
   }
 
-  /** Another tab, which speaks for this one once it is closed or loaded anew: the host's, or else a co-host's, or whoever joined first. */
+  /**
+   * Returns the tab that serves a node's trace after that node closes or reloads: the host, otherwise a
+   * co-host, otherwise the tab that joined first.
+   */
   #keeperOf(node: NodeId): NodeId | null {
     const { version, isHere, tabs } = this.#context;
     const { document, charter } = version() ?? {};

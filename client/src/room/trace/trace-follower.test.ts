@@ -9,7 +9,10 @@ import { wayTo } from './way-to.js';
 
 const idOf = (n: number): string => `tab${n}`.padEnd(26, 'a');
 
-/** Tabs with these links between them, the first of which speaks for those that have gone, whose frames take a millisecond. */
+/**
+ * Creates tabs with the given links and a latency of 1 ms. The first tab serves the traces of tabs that have
+ * gone.
+ */
 function room(links: readonly (readonly [number, number])[], restMs = 0) {
   const clock = new VirtualClock();
   const frames: string[] = [];
@@ -58,7 +61,7 @@ function room(links: readonly (readonly [number, number])[], restMs = 0) {
     frames,
     bad,
     tab,
-    /** The tab is loaded anew: what its page had kept is gone. */
+    /** Reloads a tab, which discards the traces that its page had stored. */
     reload: (n: number) => {
       for (const { follower } of tabs.values()) follower.linkLost(idOf(n));
       tabs.set(idOf(n), open(idOf(n)));
@@ -75,7 +78,7 @@ function room(links: readonly (readonly [number, number])[], restMs = 0) {
   };
 }
 
-test('who follows a node gets all that it has told and tells, and who does not gets nothing', () => {
+test("sends a node's past and future chunks to its followers and nothing to other tabs", () => {
   const { clock, tab, follow, has, frames } = room([
     [1, 2],
     [1, 3],
@@ -87,7 +90,7 @@ test('who follows a node gets all that it has told and tells, and who does not g
   tab(1).tell();
   clock.advance(2);
   expect(has(2, 1)).toBe(6);
-  // It looks away: what it had asked for still comes, and then nothing more.
+  // The tab stops following: responses that it had already requested still arrive, and then no more.
   tab(2).followed.clear();
   for (let i = 0; i < 40; i += 1) {
     tab(1).tell();
@@ -100,7 +103,7 @@ test('who follows a node gets all that it has told and tells, and who does not g
   expect(has(2, 1)).toBe(46);
 });
 
-test('a trace comes over as many links as it takes, and over each of them once', () => {
+test('forwards a trace over several hops, crossing each link once', () => {
   const { clock, tab, follow, has, frames } = room([
     [1, 2],
     [2, 3],
@@ -121,7 +124,7 @@ test('a trace comes over as many links as it takes, and over each of them once',
   expect(toNeighbour).toHaveLength(10);
 });
 
-test('a tab that was loaded anew gets back what it had told, so that whoever comes late finds all of it there', () => {
+test("restores a reloaded tab's own history so that late followers get all of it", () => {
   const { clock, tab, follow, has, reload } = room([
     [1, 2],
     [2, 3],
@@ -138,7 +141,7 @@ test('a tab that was loaded anew gets back what it had told, so that whoever com
   expect(has(3, 2)).toBe(4);
 });
 
-test('who asks a tab before it has its past back hears of it, too', () => {
+test("sends a reloaded tab's history to a follower that asked before it was restored", () => {
   const { clock, tab, follow, has, reload } = room([
     [1, 2],
     [2, 3],
@@ -155,7 +158,7 @@ test('who asks a tab before it has its past back hears of it, too', () => {
   expect(has(3, 2)).toBe(4);
 });
 
-test('a long past comes back whole, though the page rests between its questions', () => {
+test('restores a long history completely despite a delay between requests', () => {
   const { clock, tab, follow, has, reload } = room([[1, 2]], 1_000);
   follow(1, 2);
   for (let i = 0; i < 6; i += 1) {
@@ -168,7 +171,7 @@ test('a long past comes back whole, though the page rests between its questions'
   expect(has(2, 2)).toBe(7);
 });
 
-test('what finds no room in a link is told with what comes next, and asked for again', () => {
+test('resends chunks that a full link refused and repeats a lost request', () => {
   const { clock, tab, follow, has, fill } = room([[1, 2]]);
   follow(2, 1);
   clock.advance(10);
@@ -194,7 +197,7 @@ test('what finds no room in a link is told with what comes next, and asked for a
   expect(has(2, 1)).toBe(3);
 });
 
-test('nobody tells what was not asked for, or of whom it was not asked', () => {
+test('ignores chunks that were not requested from their sender and reports malformed frames', () => {
   const { clock, tab, follow, has, bad } = room([
     [1, 2],
     [3, 2],
@@ -213,7 +216,7 @@ test('nobody tells what was not asked for, or of whom it was not asked', () => {
   expect(bad).toEqual([expect.stringContaining(idOf(3))]);
 });
 
-test('who asks without end is answered only so often', () => {
+test('rate-limits responses to a tab that floods requests', () => {
   const { clock, tab, frames } = room([[1, 2]]);
   tab(1).tell(1_000);
   const question = encodeValue([systemVersion, { type: 'follow', restMs: 1, after: [[idOf(1), 0, 0]] }]);

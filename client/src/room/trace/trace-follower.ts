@@ -10,12 +10,18 @@ import {
   type ToldChunk,
 } from './trace-messages.js';
 
-/** A question is asked again after this time: it may have been lost, and whoever was asked forgets it at last. Real ms. */
+/**
+ * A request is repeated after this many real ms, because it may have been lost and the peer expires it after
+ * `subscriptionTtlMs`.
+ */
 const askAgainMs = 5_000;
 const forgetAfterMs = 15_000;
-/** A page that has just come is to know its own past before anybody asks for it. Real ms. */
+/**
+ * The delay before a new page's first request, so that it recovers its own history before others ask for it.
+ * In real ms.
+ */
 const firstRestMs = 100;
-/** A bound on the answers to one neighbour: ten megabytes a second. */
+/** The rate limit on responses to one neighbour: about ten megabytes per second. */
 const answerLimits = { messagesMax: 400, messagesPerSecond: 200 } as const;
 
 export type TraceFollowerContext = {
@@ -23,38 +29,42 @@ export type TraceFollowerContext = {
   readonly traces: KeptTraces;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   readonly send: (to: NodeId, frame: Uint8Array) => boolean;
-  /** The nodes that this page follows for itself. */
+  /** Returns the nodes that this page follows for its own use. */
   readonly followed: () => ReadonlySet<NodeId>;
-  /** The neighbour to ask for a node's trace; null where nobody can be asked. */
+  /** Returns the neighbour to ask for a node's trace, or null if there is none. */
   readonly wayTo: (node: NodeId) => NodeId | null;
-  /** Whether it is a tab of this room, and was not removed. */
+  /** Returns whether a tab belongs to this room and was not removed. */
   readonly isKnown: (node: NodeId) => boolean;
-  /** How long this page waits after an answer before it asks on. Real ms. */
+  /** Returns how long this page waits after a response before its next request, in real ms. */
   readonly restMs: () => number;
-  /** Chunks have come, and were kept. */
+  /** Called after new chunks have arrived and been stored. */
   readonly onChunks: (chunks: readonly ToldChunk[]) => void;
   readonly onBad: (peer: NodeId, why: string) => void;
 };
 
-/** A neighbour's question, and how many answers it may still have. */
+/** A neighbour's request for traces, with the number of responses that it may still receive. */
 type Question = { after: Places; readonly restMs: number; readonly askedMs: number; left: number };
-/** This tab's question to a neighbour, and how many answers may come before it asks on. */
+/** This tab's request to a neighbour, with the number of responses to expect before it is renewed. */
 type Asked = { readonly nodes: ReadonlySet<NodeId>; readonly askedMs: number; left: number };
 
 /**
- * Brings the traces of other nodes to this tab, and to its neighbours. It asks for what comes after a place, and is answered whenever there is
- * something, some times, before it asks on: so nothing is sent that nobody waits for, nothing is missing, and who is slow is told more at a time. A neighbour that
- * asks for a node to which it has no link is answered by asking on: each trace takes every way once.
+ * Fetches other nodes' traces for this tab and its neighbours, using credit-based flow control. A request
+ * names a cursor and allows a limited number of responses, so nothing is sent unrequested, nothing is
+ * skipped, and a slow reader gets larger batches. Requests for unlinked nodes are forwarded, so each trace
+ * crosses each link once.
  */
 export class TraceFollower {
   readonly #context: TraceFollowerContext;
   readonly #asked = new Map<NodeId, Asked>();
   readonly #questions = new Map<NodeId, Question>();
   readonly #budget = new PeerBudgets(answerLimits);
-  /** Others have the past of a node whose page was loaded anew: it asks for that, so that whoever comes late finds all in one place. */
+  /**
+   * True once this tab has fetched its own trace from before a reload, so that late readers find the whole
+   * trace in one place.
+   */
   #hasOwnPast = false;
   #pastUpTo: Cursor = beginning;
-  /** The first life of this node on this page; null until it has told something. */
+  /** This node's first incarnation on this page, or null until it has emitted a chunk. */
   #ownLife: number | null = null;
   #hasAsked = false;
   readonly #asking: Coalesced;
@@ -68,17 +78,20 @@ export class TraceFollower {
     );
   }
 
-  /** Looks whom to ask for what: to be called when links or wishes are others, and now and then. */
+  /**
+   * Schedules the trace requests that are needed. Call it when links or followed nodes change, and
+   * periodically.
+   */
   follow(): void {
     this.#asking.ask();
   }
 
-  /** As `follow`, without a rest: somebody waits in front of the screen. */
+  /** Like `follow` but without the delay, for when a user is waiting. */
   followNow(): void {
     this.#askAll();
   }
 
-  /** The shortest rest between two questions for this trace, of those who ask for it; null where nobody does. */
+  /** Returns the shortest poll delay among the subscribers to a node's trace, or null if there are none. */
   restMsFor(node: NodeId): number | null {
     const rests = [...this.#questions.values()]
       .filter(({ after }) => after.has(node))
@@ -86,7 +99,7 @@ export class TraceFollower {
     return rests.length === 0 ? null : Math.min(...rests);
   }
 
-  /** This node has told something. */
+  /** Sends this node's new chunk to its subscribers. */
   ownNews(): void {
     const { self, traces } = this.#context;
     this.#ownLife ??= traces.newest(self)[0];
@@ -97,7 +110,7 @@ export class TraceFollower {
     for (const [peer, { after }] of this.#questions) if (after.has(node)) this.#answer(peer);
   }
 
-  /** Whoever passes traces on asks as often as those who wait for them. */
+  /** Returns this tab's poll delay. A tab that forwards traces polls as often as its fastest subscriber. */
   #restMs(): number {
     const { restMs, self } = this.#context;
     const others = [...this.#questions.values()].filter(({ after }) =>
@@ -136,7 +149,7 @@ export class TraceFollower {
     if (question !== undefined && scheduler.now() - question.askedMs > forgetAfterMs) return;
     while (question !== undefined && question.left > 0) {
       const news = encodeNews(traces, question.after);
-      // News that finds no room is told with the next.
+      // Chunks that cannot be sent now go out with the next response.
       if (news === null || !this.#budget.spend(peer, scheduler.now()) || !send(peer, news.frame)) return;
       question.left -= 1;
       question.after = news.upTo;
@@ -151,11 +164,11 @@ export class TraceFollower {
     const [self, ownLife] = [this.#context.self, this.#ownLife ?? Number.POSITIVE_INFINITY];
     for (const { node, chunk } of told) {
       if (node !== self) continue;
-      // It hears what it has told on this page: that was all there is from before.
+      // A chunk from this page has come back, so all earlier history has been received.
       if (chunk.life >= ownLife) this.#hasOwnPast = true;
       else this.#pastUpTo = [chunk.life, chunk.number];
     }
-    // Nobody tells what was not asked for.
+    // Ignore chunks that were not requested from this peer.
     const news = told.filter(({ node, chunk }) => asked?.nodes.has(node) === true && traces.add(node, chunk));
     for (const each of news) this.#goBackTo(each);
     for (const node of new Set(news.map((each) => each.node))) this.#tellNews(node);
@@ -163,7 +176,7 @@ export class TraceFollower {
     this.follow();
   }
 
-  /** A chunk that has come here late was not told to those who have heard what follows it. */
+  /** Rewinds subscribers' cursors for a chunk that arrived late, since they have already moved past it. */
   #goBackTo({ node, chunk }: ToldChunk): void {
     const before: Cursor = [chunk.life, chunk.number - 1];
     for (const question of this.#questions.values()) {
@@ -177,14 +190,18 @@ export class TraceFollower {
     const byWay = new Map<NodeId, Set<NodeId>>();
     for (const [node, askers] of this.#wanted()) {
       const way = wayTo(node);
-      // A neighbour that asks this tab for it must not be asked: it has another idea of who is linked to whom, for a moment.
+      // Do not ask a neighbour that is asking this tab for the same trace. Their views of the links briefly
+      // differ.
       if (way === null || askers?.has(way) === true) continue;
       byWay.set(way, (byWay.get(way) ?? new Set()).add(node));
     }
     for (const [peer, nodes] of byWay) this.#ask(peer, nodes);
   }
 
-  /** The nodes whose traces are wanted here, each with the neighbours that want it; null: this page wants it itself. */
+  /**
+   * Returns the nodes whose traces are needed, each with the neighbours that requested it, or null if this
+   * page needs it itself.
+   */
   #wanted(): ReadonlyMap<NodeId, Set<NodeId> | null> {
     const { self, followed, scheduler } = this.#context;
     const wanted = new Map<NodeId, Set<NodeId> | null>();
@@ -214,7 +231,10 @@ export class TraceFollower {
   }
 }
 
-/** A tab that rests between two questions wants all news at once. */
+/**
+ * Returns the number of responses that a request allows. A tab that waits between requests gets everything in
+ * one.
+ */
 function answersFor(restMs: number): number {
   return restMs === 0 ? answersMax : 1;
 }

@@ -6,12 +6,15 @@ import { systemVersion } from '../news/messages.js';
 import type { Cursor, KeptTraces } from './kept-traces.js';
 
 const nodesMax = 512;
-/** In so many answers is told who asks for news as it comes. */
+/** The number of responses that one request allows for a live reader. */
 export const answersMax = 16;
-/** Between two questions for a trace. */
+/** Maximum delay between two requests for a trace. */
 const restMsMax = 60_000;
 const chunksMax = 1_024;
-/** An answer ends with the chunk that makes it longer than this, so that nobody waits long behind it. */
+/**
+ * A response ends with the chunk that takes it over this size, so that it does not delay other traffic for
+ * long.
+ */
 const answerBytes = 48 * 1024;
 
 const wallMs = v.pipe(v.number(), v.finite());
@@ -25,13 +28,16 @@ const ChunkSchema = v.tuple([
 ]);
 
 const TraceMessageSchema = v.variant('type', [
-  /** Asks for the traces of these nodes, after these places. `restMs`: for so long it will not ask again once it has been answered; 0: it is to be told as news comes. */
+  /**
+   * Requests these nodes' traces after the given cursors. `pollDelayMs` is how long the sender waits after a
+   * response before asking again; 0 requests live updates.
+   */
   v.object({
     type: v.literal('follow'),
     restMs: v.pipe(CounterSchema, v.maxValue(restMsMax)),
     after: v.pipe(v.array(v.tuple([NodeIdSchema, CounterSchema, CounterSchema])), v.maxLength(nodesMax)),
   }),
-  /** Answers it, as soon as there is something. */
+  /** The response to `follow`, sent as soon as there are chunks. */
   v.object({ type: v.literal('chunks'), chunks: v.pipe(v.array(ChunkSchema), v.maxLength(chunksMax)) }),
 ]);
 const FrameSchema = v.tuple([v.literal(systemVersion), TraceMessageSchema]);
@@ -49,7 +55,10 @@ export function encodeFollow(after: Places, restMs: number): Uint8Array {
 
 export type News = { readonly frame: Uint8Array; readonly upTo: Places };
 
-/** The beginning of what there is after these places, and where it ends; null where there is nothing. */
+/**
+ * Encodes a response with the first chunks after these cursors, and returns it with the advanced cursors.
+ * Returns null if there are none.
+ */
 export function encodeNews(traces: KeptTraces, after: Places): News | null {
   const chunks: unknown[] = [];
   const upTo = new Map(after);
@@ -66,7 +75,7 @@ export function encodeNews(traces: KeptTraces, after: Places): News | null {
   return { frame: encodeValue([systemVersion, { type: 'chunks', chunks }]), upTo };
 }
 
-/** Checks and decodes a frame. Answers with an error where it is none. */
+/** Decodes and validates a trace frame. Returns an error if it is invalid. */
 export function readTraceMessage(frame: Uint8Array): TraceMessage | Error {
   try {
     const [, message] = v.parse(FrameSchema, decodeValue(frame));

@@ -4,7 +4,7 @@ import { VirtualClock } from '../../mesh/virtual-network.js';
 import { KeptTraces } from './kept-traces.js';
 import { TraceReader } from './trace-reader.js';
 
-test('what comes late is read once, whether or not anything was read of that node before', () => {
+test("reads each late chunk exactly once, whether or not the node's trace was read before", () => {
   const traces = new KeptTraces();
   let read = 0;
   const reader = new TraceReader({

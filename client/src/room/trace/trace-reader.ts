@@ -5,37 +5,49 @@ import { beginning, type Cursor, isAfter, type KeptTraces } from './kept-traces.
 import type { ToldChunk } from './trace-messages.js';
 
 const inflatedBytesMax = 4 * 1024 * 1024;
-/** So many chunks are read in one turn: whoever comes late to a long lesson must be able to press something meanwhile. */
+/**
+ * The number of chunks decoded per event loop turn, so that the page stays responsive when it joins a long
+ * lesson late.
+ */
 const chunksATurn = 64;
-/** While much of the past is on its way, it is waited for, so that it is read in its order; but not for ever. Real ms. */
+/**
+ * While a backlog is arriving, reading waits in steps of this many real ms, up to `maxWaitMs`, so that it can
+ * be read in order.
+ */
 const pauseMs = 100;
 const waitMsMax = 2_000;
 
 export type TraceReaderContext = {
   readonly traces: KeptTraces;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
-  /** The nodes that this page shows; none while nobody sees it. */
+  /** Returns the nodes that this page shows. Empty while the page is hidden. */
   readonly shown: () => ReadonlySet<NodeId>;
   readonly onEvents: (node: NodeId, events: readonly unknown[]) => void;
   readonly onBad: (node: NodeId, why: string) => void;
 };
 
-/** Reads the traces that this tab has kept, from where it had read each, in the order in which all was told. */
+/**
+ * Decodes the stored trace chunks, resuming each node's trace at its cursor and merging them in the order in
+ * which they were written.
+ */
 export class TraceReader {
-  /** Noise is passed over, as if it were old. */
+  /** When true, detail events are skipped as if they had been dropped. */
   isSkimming = false;
   readonly #context: TraceReaderContext;
   readonly #read = new Map<NodeId, Cursor>();
   #isDue = false;
   #pastCameMs = Number.NEGATIVE_INFINITY;
-  /** Since when the past is waited for; null: it is not. */
+  /** When the wait for a backlog started, or null if the reader is not waiting. */
   #waitsSinceMs: number | null = null;
 
   constructor(context: TraceReaderContext) {
     this.#context = context;
   }
 
-  /** Something has come that was not read. `isPast`: there may be more of the same time, from other nodes, too. */
+  /**
+   * Reads newly stored chunks. `isBacklog` means that more from the same period may follow, also from other
+   * nodes.
+   */
   readOn(isPast = false): void {
     const now = this.#context.scheduler.now();
     if (isPast) {
@@ -47,7 +59,9 @@ export class TraceReader {
     else this.#later(pauseMs);
   }
 
-  /** Reads those of these chunks that have come late: reading has gone past their places. */
+  /**
+   * Reads those of the given chunks that arrived late, after the reader had already passed their position.
+   */
   readPast(told: readonly ToldChunk[]): void {
     const isLate = ({ node, chunk }: ToldChunk): boolean => {
       const [life, number] = this.#read.get(node) ?? beginning;
@@ -56,7 +70,7 @@ export class TraceReader {
     for (const each of told.filter(isLate)) this.#readChunk(each);
   }
 
-  /** A tab that the room remembers no more. */
+  /** Discards the cursor of a tab that the room has forgotten. */
   forget(node: NodeId): void {
     this.#read.delete(node);
   }
@@ -100,7 +114,7 @@ export class TraceReader {
   }
 }
 
-/** The events of a part, not checked yet. */
+/** Decodes one part of a chunk into events that are not yet validated. */
 function eventsIn(part: Uint8Array): readonly unknown[] | Error {
   try {
     return decodeEvents(part, inflatedBytesMax);

@@ -11,7 +11,7 @@ const links: { readonly [node: string]: readonly string[] } = {
 };
 const way = (node: string) => wayTo(node, new Set(['a', 'b']), (other) => links[other] ?? []);
 
-test('a neighbour is its own way, and to the others leads whoever is nearest', () => {
+test('returns a neighbour itself, and the closest neighbour for any other tab', () => {
   expect(['a', 'c', 'd', 'e'].map(way)).toEqual(['a', 'a', 'b', 'b']);
   expect(way('alone')).toBeNull();
 });

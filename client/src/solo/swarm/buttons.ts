@@ -5,7 +5,7 @@ import type { Fault, QuorateApi } from '../../api/types.js';
 import type { VirtualTab } from '../virtual-tab.js';
 import type { Right } from './rights.js';
 
-/** Somebody at a tab, about to press something. `serial` makes names and paths that nobody else has used. */
+/** The simulated user who performs the next action. `serial` is used to generate unique names and paths. */
 export type Hand = {
   readonly tab: VirtualTab;
   readonly tabs: readonly VirtualTab[];
@@ -13,23 +13,29 @@ export type Hand = {
   readonly serial: number;
 };
 
-/** A press: what it takes, whom it is about, and the call of `window.quorate` that the screens make. */
+/**
+ * A user action in the room fuzzer: its label, the permission it requires, and the `window.quorate` call that
+ * performs it.
+ */
 export type Press = {
   readonly text: string;
   readonly needs: Right;
   readonly call: (quorate: QuorateApi) => Promise<unknown>;
-  /** The node that it crashes. */
+  /** The node that the action crashes. */
   readonly crashes?: string;
-  /** It asks one tab for one thing, which takes no time there. */
+  /**
+   * Set if the action is a single remote command that the target tab handles immediately, so it must settle
+   * quickly.
+   */
   readonly isPrompt?: true;
-  /** It is about how a node lies. */
+  /** Set if the action adds or removes a Byzantine behaviour. */
   readonly isLie?: true;
-  /** The name that it gives a tab, if it is done. */
+  /** The name that the action assigns to a tab if it succeeds. */
   readonly renames?: { readonly node: string; readonly name: string };
   readonly puts?: { readonly path: string; readonly value: number };
 };
 
-/** Gives somebody a name that nobody else has had. */
+/** Returns an action that gives a random tab a unique name. */
 export function rename(hand: Hand, what: string): Press {
   const node = someone(hand).id;
   const name = `${what} ${hand.serial}`;
@@ -37,29 +43,29 @@ export function rename(hand: Hand, what: string): Press {
   return { text: `rename to ${name}`, needs: 'co-host', renames: { node, name }, call };
 }
 
-/** Starts a protocol with all tabs that are here. */
+/** Returns an action that starts a random protocol on all connected tabs. */
 export function start({ random }: Pick<Hand, 'random'>): Press {
   const protocol = pick(random, protocols);
   return { text: `start ${protocol}`, needs: 'lab', call: (quorate) => quorate.start({ protocol }) };
 }
 
-/** Makes one group of all others: who teaches has no node in it. */
+/** Returns an action that puts all other open tabs in one group, leaving the acting tab outside it. */
 export function splitOthers({ tab, tabs }: Pick<Hand, 'tab' | 'tabs'>): Press {
   const others = tabs.flatMap((each) => (each !== tab && each.isOpen ? [each.id] : []));
-  return { text: 'make a group of the others', needs: 'lab', call: ({ groups }) => groups.split([others]) };
+  return { text: 'group the other tabs', needs: 'lab', call: ({ groups }) => groups.split([others]) };
 }
 
-/** Asks the cluster for another leader. */
+/** Returns an action that transfers leadership to a random tab. */
 export function transfer(hand: Pick<Hand, 'tabs' | 'random'>): Press {
   const node = pick(hand.random, hand.tabs).id;
   return {
-    text: 'let another lead',
+    text: 'transfer leadership',
     needs: 'lab',
     call: (quorate) => quorate.transferLeadership(node),
   };
 }
 
-/** Uses the cluster: gives it a value to store, to decide on or to deliver to all, by the protocol. */
+/** Returns a client request that suits the protocol: a put, a proposal or a broadcast. */
 function use({ serial }: Hand, protocol: string | undefined): Press {
   const kind = findFacts(protocol ?? '')?.kind;
   if (kind === 'decision')
@@ -89,7 +95,7 @@ export function dismiss(node: string): Press {
   return { text: 'dismiss', needs: 'host', call: ({ members }) => members.dismiss(node) };
 }
 
-export const otherVoters = 'other voters';
+export const otherVoters = 'reconfigure';
 
 type Button = readonly [weight: number, press: (hand: Hand) => Press];
 
@@ -141,16 +147,16 @@ const buttons: readonly Button[] = [
     ({ tab, random }) => {
       const on = tab.room.document?.runs.flatMap(({ faults }) => faults) ?? [];
       const id = on.length === 0 ? 'none' : pick(random, on).id;
-      return { text: 'end a fault', needs: 'lab', call: ({ faults }) => faults.remove(id) };
+      return { text: 'remove a fault', needs: 'lab', call: ({ faults }) => faults.remove(id) };
     },
   ],
   [1, () => ({ text: 'clear faults', needs: 'lab', call: ({ faults }) => faults.clear() })],
-  [2, () => ({ text: 'calm', needs: 'lab', call: (quorate) => quorate.calm() })],
+  [2, () => ({ text: 'clear faults and restart', needs: 'lab', call: (quorate) => quorate.calm() })],
   [1, () => ({ text: 'pause', needs: 'lab', call: (quorate) => quorate.pause() })],
   [2, () => ({ text: 'resume', needs: 'lab', call: (quorate) => quorate.resume() })],
   [
     1,
-    () => ({ text: 'go on to a commit', needs: 'lab', call: (quorate) => quorate.step({ until: 'commit' }) }),
+    () => ({ text: 'run until a commit', needs: 'lab', call: (quorate) => quorate.step({ until: 'commit' }) }),
   ],
   [
     2,
@@ -233,7 +239,7 @@ const buttons: readonly Button[] = [
       const node = someone(hand).id;
       const strategy = pick(hand.random, strategies);
       const needs = node === hand.tab.id ? 'own-node' : 'co-host';
-      return { text: `lie: ${strategy}`, isLie: true, needs, call: ({ lies }) => lies.add(node, strategy) };
+      return { text: `Byzantine: ${strategy}`, isLie: true, needs, call: ({ lies }) => lies.add(node, strategy) };
     },
   ],
   [
@@ -241,7 +247,7 @@ const buttons: readonly Button[] = [
     (hand) => {
       const node = someone(hand).id;
       const needs = node === hand.tab.id ? 'own-node' : 'co-host';
-      return { text: 'end a lie', isLie: true, needs, call: ({ lies }) => lies.remove(node) };
+      return { text: 'remove a Byzantine behaviour', isLie: true, needs, call: ({ lies }) => lies.remove(node) };
     },
   ],
   [
@@ -260,23 +266,23 @@ const buttons: readonly Button[] = [
     },
   ],
   [1, transfer],
-  [1, () => ({ text: 'salvage', needs: 'lab', call: (quorate) => quorate.salvage() })],
-  [1, () => ({ text: 'stop introductions', needs: 'lab', call: (quorate) => quorate.stopIntroductions() })],
+  [1, () => ({ text: 'unsafe recovery', needs: 'lab', call: (quorate) => quorate.salvage() })],
+  [1, () => ({ text: 'stop signaling', needs: 'lab', call: (quorate) => quorate.stopIntroductions() })],
   [
     2,
-    () => ({ text: 'resume introductions', needs: 'lab', call: (quorate) => quorate.resumeIntroductions() }),
+    () => ({ text: 'resume signaling', needs: 'lab', call: (quorate) => quorate.resumeIntroductions() }),
   ],
   [16, (hand) => use(hand, hand.tab.room.run?.protocol)],
   [2, (hand) => use(hand, pick(hand.random, protocols))],
 ];
 const total = buttons.reduce((sum, [weight]) => sum + weight, 0);
 
-/** Draws what somebody presses next. */
+/** Picks a random user action according to the weights. */
 export function drawPress(hand: Hand): Press {
   let left = nextFloat(hand.random) * total;
   for (const [weight, press] of buttons) {
     left -= weight;
     if (left <= 0) return press(hand);
   }
-  throw new RangeError('the weights are wrong');
+  throw new RangeError('the action weights do not add up');
 }

@@ -6,11 +6,11 @@ import type { VirtualTab } from '../virtual-tab.js';
 
 const hourMs = 3_600_000;
 
-/** Events that nobody in a class has pressed: in its tabs, its machines, the network and the server. */
+/** Injects random faults into a simulated room's tabs, network and signaling server. */
 export class Disturbances {
   readonly #lesson: VirtualClass;
   readonly #random: RandomState;
-  /** Pairs of names between which no packet finds a way. */
+  /** Pairs of node ids that cannot reach each other. */
   readonly #cuts = new Set<string>();
   readonly #onClosed: (tab: VirtualTab) => void;
 
@@ -52,18 +52,18 @@ export class Disturbances {
     [1, 'is hidden or shown', () => this.#any(this.#lesson.open, (tab) => tab.show(!tab.isHidden))],
     [
       1,
-      'has another date',
+      'has its clock changed',
       () => this.#any(this.#lesson.tabs, (tab) => tab.setDate(nextInt(this.#random, -24, 24) * hourMs)),
     ],
-    [2, 'loses the way to another', () => this.#cut()],
-    [3, 'finds its ways again', () => this.join()],
+    [2, 'is cut off from another tab', () => this.#cut()],
+    [3, 'cuts are healed', () => this.join()],
     [3, 'has its links broken', () => this.#break()],
     [1, 'server stops', () => this.#server(false)],
     [3, 'server starts', () => this.#server(true)],
-    [1, 'server lies', () => this.#lie()],
+    [1, 'server falsifies its member list', () => this.#lie()],
     [
       2,
-      'server tells the truth',
+      'server reports the real members',
       () => {
         this.#lesson.server.tell(null);
       },
@@ -84,7 +84,7 @@ export class Disturbances {
     ],
   ];
 
-  /** Something happens, by chance; answers with what. */
+  /** Injects one random event and returns its description. */
   happen(): string {
     const total = this.#kinds.reduce((sum, [weight]) => sum + weight, 0);
     let left = nextInt(this.#random, 1, total);
@@ -94,13 +94,13 @@ export class Disturbances {
       happen();
       return name;
     }
-    throw new RangeError('the weights are wrong');
+    throw new RangeError('the fault weights do not add up');
   }
 
-  /** Whether every tab of the room still reaches every other, over others where the way between two is cut. */
+  /** Whether every tab can still reach every other tab, directly or through intermediate tabs. */
   get isWhole(): boolean {
     const { tabs } = this.#lesson;
-    // Some may not have heard yet that they were removed, and lead to nobody all the same.
+    // Removed tabs forward nothing, even if they have not learnt of their removal yet.
     const removed = tabs.flatMap(({ version }) => version?.document.removed ?? []);
     const [first, ...rest] = tabs.map(({ id }) => id).filter((id) => !removed.includes(id));
     const reached = new Set(first === undefined ? [] : [first]);
@@ -109,12 +109,15 @@ export class Disturbances {
     return reached.size > rest.length;
   }
 
-  /** A tab's machine breaks down, just when somebody needs it. */
+  /** Kills a tab without warning. */
   strike(tab: VirtualTab): void {
     this.#close(tab, true);
   }
 
-  /** The server is gone for good, and many links with it; the others lead from everybody to everybody by way of one tab. */
+  /**
+   * Stops the signaling server permanently and breaks about half of the links. One tab keeps all of its
+   * links, so the mesh stays connected.
+   */
   loseServer(): void {
     const { network, open } = this.#lesson;
     const middle = pick(
@@ -132,12 +135,12 @@ export class Disturbances {
     return this.#cuts.size > 0;
   }
 
-  /** Every way between two tabs is there again. */
+  /** Removes all cuts between tabs. */
   join(): void {
     this.#cuts.clear();
   }
 
-  /** All is mended but the ways between tabs; all tabs open that may. */
+  /** Repairs every fault except the network cuts, and reopens all tabs that were not removed. */
   end(): void {
     this.#lesson.server.tell(null);
     this.#lesson.relay.copies = () => 1;
@@ -186,7 +189,7 @@ export class Disturbances {
     else if (!isUp && server.isUp) server.stop();
   }
 
-  /** It lists somebody who isn't there, and leaves out somebody who is. */
+  /** Makes the server list a fake member and omit a real one. */
   #lie(): void {
     const ghost = { nodeId: nodeIdOf(virtualKeys('ghost').publicKey), name: 'ghost', watch: false };
     const hidden = pick(this.#random, this.#lesson.tabs).id;

@@ -6,10 +6,10 @@ import { orderedName } from './mischief.js';
 import type { Outcome, Pressed, Presses } from './presses.js';
 import type { Broken } from './rules.js';
 
-/** Entries that are read again at the end: the newest ones. */
+/** Number of most recent puts that are read back at the end of a simulation. */
 const readAgainMax = 3;
 
-/** Such a rename has changed nothing. */
+/** Outcomes which guarantee that a rename had no effect. */
 const certainlyRefused: ReadonlySet<Outcome> = new Set([
   'not-host',
   'not-allowed',
@@ -17,7 +17,10 @@ const certainlyRefused: ReadonlySet<Outcome> = new Set([
   'not-in-room',
 ] as const);
 
-/** Names that were given and are gone, though no later one took their place and nobody was told. */
+/**
+ * Returns a violation if an acknowledged rename was lost, unless a later rename replaced it or its author was
+ * notified of the loss.
+ */
 export function findLostName(
   presses: Presses,
   tabs: readonly VirtualTab[],
@@ -39,12 +42,15 @@ export function findLostName(
     )
       continue;
     if (!presses.wasToldOfLoss(tab))
-      return { rule: 'nothing-lost', why: `"${given.name}", which ${tab.name} had given, is gone` };
+      return { rule: 'nothing-lost', why: `the name "${given.name}" assigned by ${tab.name} was lost` };
   }
   return null;
 }
 
-/** Puts that were acknowledged in runs that are on, of whose nodes as many run as it takes, and none has told lies. */
+/**
+ * Returns the most recent acknowledged puts that must still be readable: those of active runs that have a
+ * live quorum and never had a Byzantine node.
+ */
 export function readable(
   presses: Presses,
   tabs: readonly VirtualTab[],
@@ -52,11 +58,11 @@ export function readable(
 ): readonly Pressed[] {
   const there = new Set(tabs.filter(({ room }) => room.lab?.alive === true).map(({ id }) => id));
   const sound = runs.filter(({ id, running, paused, faults, servers, voters, protocol }) => {
-    // Faults that nobody is left to end may keep a majority apart.
+    // Faults can remain if no authorised tab is left to clear them, and they may prevent a majority.
     if (!running || paused || faults.length > 0) return false;
     if (findFacts(protocol)?.kind !== 'log') return false;
     const inRun = presses.all.filter(({ run }) => run === id);
-    // Once somebody has asked for other voters, it may take any of them.
+    // After a reconfiguration request, any server may be needed for a quorum.
     const isChanged = inRun.some(({ text }) => text === otherVoters);
     const spare = isChanged ? 0 : Math.floor((voters.length - 1) / (protocol === 'pbft' ? 3 : 2));
     const missing = servers.filter((server) => !there.has(server) || removed.includes(server));

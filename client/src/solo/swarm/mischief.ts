@@ -4,20 +4,26 @@ import type { RoomVersion, TabRecord } from '../../room/index.js';
 import { encodeSystem, type SystemMessage } from '../../room/news/messages.js';
 import type { VirtualTab } from '../virtual-tab.js';
 
-/** Names given by a version that nobody has signed, and by orders that may or may not be allowed. */
+/**
+ * Marker names that show which attack succeeded: a forged room document, or a raw remote command that may be
+ * unauthorised.
+ */
 export const forgedName = 'forged';
 export const orderedName = 'ordered';
-/** The browser that a made-up record names, and one by a tab of which everybody knows that it was removed. */
+/**
+ * Marker values for the `browser` field of a forged tab record. The second is used when every open tab knows
+ * that the sender was removed.
+ */
 const forgedBrowser = 'forged';
 export const outlawedBrowser = 'outlawed';
-/** Above all stamps that come from a clock. */
+/** A timestamp later than any that a real clock produces. */
 const farStamp = 2 ** 47;
 
 type Order = Extract<SystemMessage, { type: 'order' }>['order'];
 
 /**
- * A tab says to another what its own page would never let it say: orders that it may not give, and a version of the room that nobody has
- * signed. Answers with what it was.
+ * Sends every linked peer a message that an unmodified page would not send: a remote command without a
+ * permission check, or a forged room document. Returns the kind of attack.
  */
 export function doMischief(
   tab: VirtualTab,
@@ -41,7 +47,10 @@ export function doMischief(
   return order.type === 'node' ? 'crash' : 'rename';
 }
 
-/** A tab tells all others but one that this one has left. The records of tabs are not signed: the victim has to put it right. */
+/**
+ * Sends a forged record which claims that a random tab has left, to every peer except that tab. Tab records
+ * are unsigned, so the victim has to correct it.
+ */
 export function slander(tab: VirtualTab, tabs: readonly VirtualTab[], random: RandomState): void {
   const victim = pick(random, tabs).id;
   const isOutlaw = tabs.every(
@@ -67,7 +76,7 @@ export function slander(tab: VirtualTab, tabs: readonly VirtualTab[], random: Ra
   for (const peer of tab.mesh.links().keys()) if (peer !== victim) tab.mesh.send(peer, 'control', lie);
 }
 
-/** The next version, with other names, under the signatures of this one. */
+/** Builds the next document version with changed names, reusing the current version's signatures. */
 function forge({ signed, document }: RoomVersion): RoomVersion['signed'] {
   const body = decodeValue(signed.body) as { readonly charter: Uint8Array };
   const names = [{ node: document.host, name: forgedName }];

@@ -5,26 +5,35 @@ import type { VirtualTab } from '../virtual-tab.js';
 import type { Press } from './buttons.js';
 import { mayDo, type Right } from './rights.js';
 
-/** How a press ended: null while it waits, `closed` where its page was closed before the answer. */
+/**
+ * The result of a user action: null while it is pending, `done` on success, `closed` if its page closed
+ * first, or an error code.
+ */
 export type Outcome = null | 'done' | 'closed' | QuorateErrorCode;
 
 export type Pressed = Press & {
   readonly tab: VirtualTab;
   readonly by: string;
   readonly atMs: number;
-  /** The run that its tab took part in; null without one. */
+  /** The run in which the acting tab took part, or null if there was none. */
   readonly run: string | null;
-  /** The room was another one since, to some tab: all versions that were in force anywhere from the press to its answer. */
+  /** Every room document version that any tab used between the start of the action and its result. */
   readonly versions: Set<RoomVersion | null>;
   outcome: Outcome;
   answeredAtMs: number | null;
-  /** A name: when a signer last put it into force. One that was overtaken is made again later. */
+  /**
+   * For a rename, the last time that a signer adopted a version with the new name. A rename that loses to a
+   * concurrent change is applied again later.
+   */
   namedAtMs: number | null;
-  /** The answer that its caller got. */
+  /** The value or error that the caller received. */
   answer: unknown;
 };
 
-/** An order that is still under way then waits for a frozen tab. */
+/**
+ * Time after which a raw remote command is assumed to have been delivered. Only one addressed to a frozen tab
+ * takes longer.
+ */
 const deliveredWithinMs = 60_000;
 
 const madeAgainWithinMs = 1_000;
@@ -44,10 +53,13 @@ function isToldOfLoss({ room }: VirtualTab): boolean {
   return room.info().refused.some(({ kind }) => kind === 'overtaken' || kind === 'lost');
 }
 
-/** All that was pressed, and whether each press had the right to be done or refused as it was. */
+/**
+ * Records all user actions of a simulation, and checks that each was accepted or refused in line with the
+ * room's permissions.
+ */
 export class Presses {
   readonly all: Pressed[] = [];
-  /** Orders that went round the screens. */
+  /** Remote commands that were sent directly, bypassing the API's permission checks. */
   readonly #raw: RawOrder[] = [];
   readonly #toldOfLoss = new Set<string>();
 
@@ -83,7 +95,7 @@ export class Presses {
     return this.all.filter(({ outcome }) => outcome === null);
   }
 
-  /** A version has come into force at a tab, after another one. */
+  /** Records that a tab has replaced the document version `before` with `version`. */
   inForce(tab: VirtualTab, version: RoomVersion, before: RoomVersion | null, nowMs: number): void {
     const underWay = this.#raw.filter(({ atMs }) => nowMs - atMs < deliveredWithinMs);
     for (const { versions } of [...this.waiting, ...underWay]) versions.add(version);
@@ -92,17 +104,19 @@ export class Presses {
       if (isNamed(version, pressed) && !isNamed(before, pressed)) pressed.namedAtMs = nowMs;
   }
 
-  /** A tab orders all others to crash, or to rename one, whether it may or not. */
+  /**
+   * Records that a tab has sent a raw crash or rename command to its peers, whether or not it is authorised.
+   */
   orders(what: RawOrder['what'], by: VirtualTab, tabs: readonly VirtualTab[], atMs: number): void {
     this.#raw.push({ what, by: by.id, atMs, versions: new Set(tabs.map(({ version }) => version)) });
   }
 
-  /** Whether somebody who may has given such an order. */
+  /** Whether an authorised tab has sent a raw command of this kind since `sinceMs`. */
   mayHaveOrdered(what: RawOrder['what'], needs: Right, sinceMs = 0): boolean {
     return this.#raw.some((each) => each.what === what && each.atMs >= sinceMs && mayEver(each, needs));
   }
 
-  /** Whether somebody who may has said since then that this node is to crash. */
+  /** Whether an authorised tab has requested a crash of this node since `sinceMs`. */
   mayHaveCrashed(node: string, sinceMs: number): boolean {
     return (
       this.all.some((each) => each.crashes === node && each.atMs >= sinceMs && mayEver(each, each.needs)) ||
@@ -110,33 +124,38 @@ export class Presses {
     );
   }
 
-  /** The page at which they were made is gone: nobody waits for them any more. */
+  /** Marks a tab's pending actions as `closed` when its page closes. */
   closed(tab: VirtualTab): void {
     if (isToldOfLoss(tab)) this.#toldOfLoss.add(tab.id);
     const nowMs = tab.room.page.scheduler.now();
-    // Another's change may have beaten one that was just done, and the page was about to make it again.
+    // A rename that has just succeeded may have lost to a concurrent change, and the page was about to retry
+    // it.
     const isUnderWay = ({ answeredAtMs, renames }: Pressed): boolean =>
       answeredAtMs === null || (renames !== undefined && nowMs - answeredAtMs < madeAgainWithinMs);
     for (const pressed of this.all)
       if (pressed.tab === tab && isUnderWay(pressed)) pressed.outcome = 'closed';
   }
 
-  /** Whether a tab was told, on this page or an earlier one, that changes which it had made are gone. */
+  /** Whether any page of this tab was notified that some of its changes were lost. */
   wasToldOfLoss(tab: VirtualTab): boolean {
     return this.#toldOfLoss.has(tab.id) || isToldOfLoss(tab);
   }
 
-  /** The first press that was done, or refused, against the rights of the room; null without one. */
+  /**
+   * Describes the first action whose outcome contradicts the room's permissions, or returns null if there is
+   * none.
+   */
   wrong(): string | null {
     for (const { outcome, versions, by, needs, text, answer, isLie } of this.all) {
       const may = [...versions].map((version) => mayDo(version, by, needs));
-      if (outcome === 'done' && !may.includes(true)) return `${text} was done for somebody who may not`;
-      // The tab that made a node lie decides on its lies from then on, also where the node is somebody else's.
+      if (outcome === 'done' && !may.includes(true)) return `${text} succeeded for an unauthorised tab`;
+      // Only the tab that made a node Byzantine may change its behaviour, so even the node's owner can be
+      // refused.
       const isRefused =
         outcome === 'not-host' || (outcome === 'not-allowed' && needs === 'own-node' && !isLie);
-      if (isRefused && !may.includes(false)) return `${text} was refused to somebody who may`;
+      if (isRefused && !may.includes(false)) return `${text} was refused for an authorised tab`;
       if (outcome === 'internal')
-        return `${text} ended as nothing should: ${String(answer instanceof Error ? answer.stack : answer)}`;
+        return `${text} failed with an internal error: ${String(answer instanceof Error ? answer.stack : answer)}`;
     }
     return null;
   }

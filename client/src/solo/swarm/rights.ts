@@ -1,12 +1,16 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { RoomVersion } from '../../room/index.js';
 
-/** The right that a button takes: over one's own node, the lab, what host and co-hosts decide, what the host alone does. */
+/**
+ * The permission level that an action requires: none, control of one's own node, control of the experiment,
+ * co-host or host.
+ */
 export type Right = 'anybody' | 'own-node' | 'lab' | 'co-host' | 'host';
 
 /**
- * Whether this version of the room lets a tab do so. Written from the docs (`room/document/README.md`) and not from the code that it
- * judges. `null`: no document has come, and a tab is its own.
+ * Whether a room document version grants a tab the given permission. This test oracle follows
+ * `room/document/README.md` and is independent of the production code. If `version` is null, a tab controls
+ * only its own node.
  */
 export function mayDo(version: RoomVersion | null, by: NodeId, right: Right): boolean {
   if (version === null) return right === 'anybody' || right === 'own-node';

@@ -5,29 +5,29 @@ import type { VirtualTab } from '../virtual-tab.js';
 import { forgedName, orderedName, outlawedBrowser } from './mischief.js';
 import type { Presses } from './presses.js';
 
-/** Within so long an order has crashed a node, or never does. */
+/** Maximum time between a crash command and the crash that it causes. */
 const crashWithinMs = 60_000;
-/** A tab that has been awake for so long has read all that had waited for it. */
+/** Time that a thawed tab needs to process its queued messages. */
 const awakeAfterMs = 5_000;
 
-/** Who comes is told of the room at once. */
+/** Maximum time for a newly linked tab to receive the room document. */
 const toldWithinMs = 1_000;
-/** A tab is asked over a link, for which its asker waits 10 s, and then 5 s for the answer. */
+/** Deadline for a remote command: 10 s to establish a link, 5 s for the reply, and a margin. */
 const answeredWithinMs = 16_000;
 
-/** A rule of rooms that did not hold, and how. */
+/** A violated room invariant and a description of the violation. */
 export type Broken = { readonly rule: string; readonly why: string };
 
-/** The rules that hold at any moment. */
+/** Checks the invariants that must hold at all times in a simulated room. */
 export class Rules {
   readonly #lesson: VirtualClass;
   readonly #presses: Presses;
-  /** The version in force at each tab, by its node. */
+  /** The current room document version of each tab, by node id. */
   readonly #versions = new Map<string, RoomVersion>();
-  /** When each node was last seen to run. */
+  /** When each node was last seen running. */
   readonly #ranAtMs = new Map<string, number>();
   readonly #awakeSinceMs = new Map<string, number>();
-  /** Since when tabs that have not heard of the room are linked to one that has. */
+  /** For each tab without a room document, the time since which it has been linked to a tab that has one. */
   readonly #unawareSinceMs = new Map<string, number>();
   #broken: Broken | null = null;
 
@@ -36,7 +36,7 @@ export class Rules {
     this.#presses = presses;
   }
 
-  /** A version has come into force at a tab. */
+  /** Records and checks a document version that a tab has adopted. */
   inForce(tab: VirtualTab, version: RoomVersion): void {
     const before = this.#versions.get(tab.id);
     this.#presses.inForce(tab, version, before ?? null, this.#lesson.clock.now());
@@ -51,11 +51,11 @@ export class Rules {
     if (isOrdered || names.includes(forgedName))
       this.#broken ??= {
         rule: 'rights',
-        why: `${tab.name} believes a change of somebody who may not make it`,
+        why: `${tab.name} accepted an unauthorised change`,
       };
   }
 
-  /** The first rule that does not hold now; null where all do. */
+  /** Returns the first violated invariant, or null if all hold. */
   check(): Broken | null {
     if (this.#broken !== null) return this.#broken;
     const wrong = this.#presses.wrong();
@@ -71,21 +71,21 @@ export class Rules {
     );
     return late === undefined
       ? null
-      : { rule: 'waits-end', why: `${late.text} of ${late.tab.name} was not answered in time` };
+      : { rule: 'waits-end', why: `${late.text} by ${late.tab.name} timed out` };
   }
 
   #checkTab(tab: VirtualTab): Broken | null {
     const { room, name, id, over } = tab;
-    if (tab.isTwice) return { rule: 'no-node-twice', why: `an earlier page of ${name} goes on as its node` };
+    if (tab.isTwice) return { rule: 'no-node-twice', why: `a superseded page of ${name} is still running its node` };
     const { tabs } = room.info();
     if (tabs.some(({ browser }) => browser === outlawedBrowser))
-      return { rule: 'rights', why: `${name} believes what a removed tab says of another` };
+      return { rule: 'rights', why: `${name} accepted a tab record from a removed tab` };
     const ids = tabs.map((each) => each.id);
     if (new Set(ids).size < ids.length) return { rule: 'no-node-twice', why: `${name} lists a node twice` };
     if (over === null && tabs.filter(({ self }) => self).length !== 1)
-      return { rule: 'no-node-twice', why: `${name} does not list itself once` };
+      return { rule: 'no-node-twice', why: `${name} does not list itself exactly once` };
     const nowMs = this.#lesson.clock.now();
-    // A frozen tab finds out what it was told once it is awake again.
+    // A frozen tab processes its messages only after it thaws.
     if (tab.isFrozen) this.#awakeSinceMs.delete(id);
     if (tab.isFrozen) return null;
     const awakeSinceMs = this.#awakeSinceMs.get(id) ?? nowMs;
@@ -100,19 +100,22 @@ export class Rules {
     const unawareSinceMs = this.#unawareSinceMs.get(id) ?? nowMs;
     if (isUnaware) this.#unawareSinceMs.set(id, unawareSinceMs);
     if (nowMs - unawareSinceMs > toldWithinMs)
-      return { rule: 'one-document', why: `${name} has come, and was not told of the room` };
+      return { rule: 'one-document', why: `${name} is linked but has not received the room document` };
     const isRunning = room.lab?.alive !== false || over !== null;
     if (isRunning && nowMs - awakeSinceMs >= awakeAfterMs) this.#ranAtMs.set(id, nowMs);
     if (!isRunning && !this.#presses.mayHaveCrashed(id, (this.#ranAtMs.get(id) ?? 0) - crashWithinMs))
       return {
         rule: 'crashed-by-nobody',
-        why: `the node of ${name} has crashed, and nobody who may has said so`,
+        why: `the node of ${name} crashed without an authorised command`,
       };
     return null;
   }
 }
 
-/** Whether a version is older than the one before it, as the docs have it: the end of a room is last, then a newer charter goes before. */
+/**
+ * Whether a version precedes `before` in the documented order: an ended room is newest, then the charter
+ * version decides, then the document version.
+ */
 function isOlder({ document, charter }: RoomVersion, before: RoomVersion): boolean {
   if (document.ended !== before.document.ended) return before.document.ended;
   if (charter.version !== before.charter.version) return charter.version < before.charter.version;
@@ -120,31 +123,31 @@ function isOlder({ document, charter }: RoomVersion, before: RoomVersion): boole
 }
 
 /**
- * The first thing that is not yet as it has to be once all are there and nothing more happens; null where all is. `isSmall`: each tab is to
- * be linked to each.
+ * Returns the first way in which the room has not yet converged, or null if it has. Call it after all faults
+ * are repaired. `isFullMesh` requires a direct link between every pair of tabs.
  */
 export function unsettled(lesson: VirtualClass, presses: Presses, isSmall: boolean): Broken | null {
   const there = lesson.open.filter(({ over }) => over !== 'removed');
-  // A lab that stands still, or goes forty times slower, does so for good where nobody is left who signs for the room.
+  // A paused or slowed run stays that way if no host or co-host is left, so its requests may never complete.
   const isStuck = ({ room }: VirtualTab): boolean =>
     room.run !== null &&
     (room.run.paused || room.run.pace < 1) &&
     there.every((tab) => !tab.room.isHost && !tab.room.info().coHost);
   const waiting = presses.waiting.find(({ tab }) => !isStuck(tab));
   if (waiting !== undefined)
-    return { rule: 'waits-end', why: `${waiting.text} of ${waiting.tab.name} was never answered` };
+    return { rule: 'waits-end', why: `${waiting.text} by ${waiting.tab.name} never completed` };
   const documents = new Set(there.map(({ version }) => version?.digest ?? null));
-  if (documents.size > 1) return { rule: 'one-document', why: `${documents.size} documents are in force` };
+  if (documents.size > 1) return { rule: 'one-document', why: `tabs use ${documents.size} different room documents` };
   if (there.some(({ version }) => version?.document.ended === true)) {
     const unaware = there.find(({ over }) => over !== 'ended');
     return unaware === undefined
       ? null
-      : { rule: 'one-document', why: `${unaware.name} goes on in a room that has ended` };
+      : { rule: 'one-document', why: `${unaware.name} is still in a room that has ended` };
   }
   const gone = lesson.open.filter(({ over }) => over === 'removed');
   const lingering = gone.find(({ isDefiant, mesh }) => !isDefiant && mesh.links().size > 0);
   if (lingering !== undefined)
-    return { rule: 'all-here', why: `${lingering.name} was removed, and looks for links` };
+    return { rule: 'all-here', why: `${lingering.name} was removed but still has links` };
   for (const tab of there) {
     const broken = misseen(tab, there, gone) ?? unlinked(tab, there, isSmall);
     if (broken !== null) return broken;
@@ -152,7 +155,7 @@ export function unsettled(lesson: VirtualClass, presses: Presses, isSmall: boole
   return null;
 }
 
-/** What a tab says of itself, and the others have to know of it. */
+/** Serialises the fields of a tab's record on which all tabs must agree. */
 function saying({ watching, lab, hidden, browser, links }: TabInfo): string {
   return JSON.stringify([watching, lab, hidden, browser, links]);
 }
@@ -166,14 +169,14 @@ function misseen(
   const missed = there.filter(({ id }) => here.every((tab) => tab.id !== id)).length;
   const made = here.length + missed - there.length + gone.filter(({ id }) => room.links.isHere(id)).length;
   if (missed + made > 0)
-    return { rule: 'all-here', why: `${name} misses ${missed} tabs, and sees ${made} that are gone` };
+    return { rule: 'all-here', why: `${name} is missing ${missed} tabs and lists ${made} that have left` };
   for (const other of there) {
     const own = other.room.info().tabs.find(({ self }) => self);
     const seen = here.find(({ id }) => id === other.id);
     if (own !== undefined && seen !== undefined && saying(own) !== saying(seen))
       return {
         rule: 'all-here',
-        why: `${name} sees ${other.name} as ${saying(seen)}, which says: ${saying(own)}`,
+        why: `${name} sees ${other.name} as ${saying(seen)}, but its own record is ${saying(own)}`,
       };
   }
   return null;

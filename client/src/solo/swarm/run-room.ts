@@ -20,33 +20,36 @@ import { doMischief, slander } from './mischief.js';
 import { Presses } from './presses.js';
 import { type Broken, Rules, unsettled } from './rules.js';
 
-/** Time passes in slices: between two of them the page's promises go on. */
+/** Time advances in slices of this length, and pending promises run between slices. */
 const sliceMs = 20;
 const turnsASlice = 8;
-/** Within so long after the last disturbance all is as it has to be. */
+/** Maximum time for the room to converge after the last fault is repaired. */
 const settledWithinMs = 150_000;
 const readWithinMs = 60_000;
-/** With more tabs all come at the bell. */
+/** In rooms with more tabs than this, all tabs always join at the start. */
 const smallMax = 6;
 
 export type RoomReport = {
   readonly seed: number;
   readonly broken: Broken | null;
   readonly virtualMs: number;
-  /** Presses by how they ended. */
+  /** Number of user actions per outcome. */
   readonly outcomes: Readonly<Record<string, number>>;
-  /** The events in order, a line each, with their times. */
+  /** The simulation's log, with one timestamped line per event. */
   readonly story: readonly string[];
 };
 
 export type RoomSeed = { readonly seed: number; readonly tabs: number; readonly steps: number };
 
-/** Plays a room from a seed: people press everything, tabs come and go, the network and the server fail; then all is mended. */
+/**
+ * Fuzzes one simulated room from a seed. It runs random user actions and faults while checking invariants,
+ * then repairs all faults and checks that the room converges.
+ */
 export function runRoom(seed: RoomSeed): Promise<RoomReport> {
   return new RoomRun(seed).run();
 }
 
-/** Equal for two rooms in which all went alike, to the byte. */
+/** Runs the room fuzzer and returns a fingerprint of the whole execution, for checking determinism. */
 export async function fingerprintOf(seed: RoomSeed): Promise<string> {
   const room = new RoomRun(seed);
   const { broken } = await room.run();
@@ -55,7 +58,7 @@ export async function fingerprintOf(seed: RoomSeed): Promise<string> {
 
 export class RoomRun {
   readonly #seed: RoomSeed;
-  /** Each tab is to be linked to each. */
+  /** Whether the room is small enough to form a full mesh. */
   readonly #isSmall: boolean;
   readonly #random: RandomState;
   readonly lesson: VirtualClass;
@@ -79,7 +82,7 @@ export class RoomRun {
     });
     this.#isSmall = tabs < fullMeshMax;
     for (const tab of this.lesson.tabs) {
-      // Most windows lie behind others.
+      // Most browser windows are hidden behind others.
       tab.show(nextChance(this.#random, 0.7));
       tab.shown = tab === this.lesson.host ? 'run' : 'own';
       tab.isDefiant = nextChance(this.#random, 0.5);
@@ -118,9 +121,9 @@ export class RoomRun {
     if (this.lesson.tabs.length > smallMax || nextChance(this.#random, 0.7)) await this.#ring();
     for (let step = 0; step < this.#seed.steps; step += 1) {
       this.#step(step);
-      // Several people press at the same moment.
+      // Sometimes several actions happen at the same instant.
       if (nextChance(this.#random, 0.3)) continue;
-      // Somebody may be waiting for an answer before anything else happens.
+      // Sometimes wait long enough for pending commands to reach their deadline.
       const isWaiting = this.presses.waiting.some(({ isPrompt, atMs }) => isPrompt && atMs < this.#nowMs);
       const isLong = nextChance(this.#random, isWaiting ? 0.5 : 0.05);
       await this.#pass(isLong ? nextInt(this.#random, 5_000, 20_000) : nextInt(this.#random, 0, 800));
@@ -130,13 +133,13 @@ export class RoomRun {
     return this.#settle();
   }
 
-  /** The lesson begins: the whole class opens its tabs within a few seconds. */
+  /** Opens all tabs within a few seconds, as at the start of a class. */
   async #ring(): Promise<void> {
     for (const tab of this.lesson.tabs) {
       if (!tab.isOpen) tab.open();
       await this.#pass(nextInt(this.#random, 0, 200));
     }
-    this.#tell('everybody has come');
+    this.#tell('all tabs are open');
   }
 
   #step(serial: number): void {
@@ -149,26 +152,29 @@ export class RoomRun {
     if (nextChance(this.#random, 0.05)) {
       const mischief = doMischief(tab, tabs, this.#random);
       if (mischief !== 'forge') this.presses.orders(mischief, tab, tabs, this.#nowMs);
-      return this.#tell(`${tab.name} goes round its page: ${mischief}`);
+      return this.#tell(`${tab.name} bypasses the API: ${mischief}`);
     }
     if (nextChance(this.#random, 0.08)) return this.#changeAtOnce(awake, serial);
     const { host } = this.lesson;
-    // Whoever does not answer is what people try to restart.
+    // Users tend to restart nodes that do not respond.
     const silent = open.find(({ isFrozen }) => isFrozen);
     if (silent !== undefined && awake.includes(host) && nextChance(this.#random, 0.1))
       return this.#press(host, restart(silent.id, 'lab'));
     if (awake.includes(host) && nextChance(this.#random, 0.3) && this.#teach(host)) return;
-    // Most presses are the host's.
+    // The host performs most actions.
     const hand = nextChance(this.#random, 0.5) && awake.includes(host) ? host : tab;
     this.#press(hand, drawPress({ tab: hand, tabs, random: this.#random, serial }));
   }
 
   #slander(tab: VirtualTab): void {
     slander(tab, this.lesson.tabs, this.#random);
-    this.#tell(`${tab.name} says that another has left`);
+    this.#tell(`${tab.name} forges a record saying that another tab has left`);
   }
 
-  /** The host starts something where nothing runs; a group in which it has no node it asks for another leader. Answers whether it did. */
+  /**
+   * Makes the host start a run if there is none, or transfer leadership in a group to which it does not
+   * belong. Returns whether the host acted.
+   */
   #teach(host: VirtualTab): boolean {
     const { tabs, open } = this.lesson;
     const { run, runInView } = host.room;
@@ -183,11 +189,14 @@ export class RoomRun {
     const leading = open.find(({ id }) => id === leader);
     if (leading === undefined || nextChance(this.#random, 0.5)) return true;
     this.#disturbances.strike(leading);
-    this.#tell(`${leading.name}, which led, breaks down`);
+    this.#tell(`the leader ${leading.name} is killed`);
     return true;
   }
 
-  /** The host makes somebody co-host; or all who may change the room do so at the same moment. */
+  /**
+   * Makes the host and all co-hosts change the room document concurrently. Appoints a co-host instead if
+   * there is none.
+   */
   #changeAtOnce(awake: readonly VirtualTab[], serial: number): void {
     const { tabs, host } = this.lesson;
     const signers = awake.filter(({ room }) => room.document !== null && (room.isHost || room.info().coHost));
@@ -200,7 +209,7 @@ export class RoomRun {
       });
     const [, coHost] = signers;
     const isStopped = coHost !== undefined && signers.includes(host) && nextChance(this.#random, 0.5);
-    // That one is to stop just then; or the lesson is over for all.
+    // The host concurrently dismisses the co-host or, late in the simulation, ends the room.
     const isLate = serial > 0.8 * this.#seed.steps;
     if (isStopped) this.#press(host, isLate ? endRoom : dismiss(coHost.id));
     for (const tab of signers) {
@@ -213,31 +222,34 @@ export class RoomRun {
 
   #press(tab: VirtualTab, press: Press): void {
     this.presses.press(tab, press, this.lesson.tabs, () => this.#nowMs);
-    this.#tell(`${tab.name} presses: ${press.text}`);
+    this.#tell(`${tab.name} performs: ${press.text}`);
   }
 
-  /** Everything is mended, and everybody comes back; first while some tabs reach each other over others alone. */
+  /**
+   * Repairs all faults and checks convergence and durability. If the network is still connected despite its
+   * cuts, convergence is first checked with the cuts in place.
+   */
   async #settle(): Promise<Broken | null> {
     this.#disturbances.end();
     if (this.#disturbances.hasCuts && this.#disturbances.isWhole) {
-      this.#tell('all but some ways is mended');
+      this.#tell('all faults except cuts are repaired');
       const broken = await this.#comeToRest();
       if (broken !== null) return broken;
     }
     this.#disturbances.join();
-    this.#tell('all is mended');
+    this.#tell('all faults are repaired');
     const broken = await this.#comeToRest();
     if (broken !== null || nextChance(this.#random, 0.5)) return broken ?? this.#checkKept();
     if (this.#isSmall && nextChance(this.#random, 0.5)) {
       this.#disturbances.loseServer();
-      this.#tell('the server is gone for good');
+      this.#tell('the server stops permanently');
     } else this.#slander(pick(this.#random, this.lesson.open));
     return (await this.#comeToRest()) ?? this.#checkKept();
   }
 
   async #comeToRest(): Promise<Broken | null> {
     const untilMs = this.#nowMs + settledWithinMs;
-    // What has just happened shows in a moment.
+    // Give the latest event time to take effect.
     await this.#pass(1_000);
     for (;;) {
       const isSmall = this.#isSmall && !this.#disturbances.hasCuts;
@@ -252,7 +264,7 @@ export class RoomRun {
     }
   }
 
-  /** Checks that what was acknowledged is there. */
+  /** Checks that acknowledged renames and puts have not been lost. */
   async #checkKept(): Promise<Broken | null> {
     const { tabs } = this.lesson;
     const open = this.lesson.open.filter(({ over }) => over === null);
@@ -270,17 +282,20 @@ export class RoomRun {
         tabs,
         () => this.#nowMs,
       );
-      this.#tell(`${reader.name} presses: ${read.text}`);
+      this.#tell(`${reader.name} performs: ${read.text}`);
       for (let left = readWithinMs; left > 0 && read.outcome === null; left -= 1_000) await this.#pass(1_000);
       const found =
         read.answer instanceof Object && 'value' in read.answer ? read.answer.value : read.outcome;
       if (found !== value)
-        return { rule: 'nothing-lost', why: `${path} held ${value}, and now: ${String(found)}` };
+        return { rule: 'nothing-lost', why: `${path} was set to ${value}, but reading it returned ${String(found)}` };
     }
     return null;
   }
 
-  /** Has somebody who may let everything go on. Answers whether there is nothing more to press. */
+  /**
+   * Makes an authorised tab resume signaling and every run, at normal speed and without faults. Returns true
+   * if nothing was left to resume.
+   */
   #resume(): boolean {
     const open = this.lesson.open.filter(({ over }) => over === null);
     const driver: VirtualTab | undefined = open.find(({ room }) => room.mayDrive);
@@ -292,14 +307,14 @@ export class RoomRun {
       if (this.presses.waiting.some((waiting) => waiting.text === text)) return;
       this.#press(driver, { text, needs: 'lab', call });
     };
-    if (!document.introductions) press('resume introductions', (quorate) => quorate.resumeIntroductions());
+    if (!document.introductions) press('resume signaling', (quorate) => quorate.resumeIntroductions());
     for (const { id, running, paused, faults, pace } of document.runs) {
-      // A node is started again over a direct link.
+      // Restarting a node requires a direct link to it.
       const hasCrashed =
         !this.#disturbances.hasCuts &&
         open.some(({ room }) => room.lab?.alive === false && room.run?.id === id);
       if (running && (paused || faults.length > 0 || hasCrashed))
-        press('calm', (quorate) => quorate.calm(id));
+        press('clear faults and restart', (quorate) => quorate.calm(id));
       if (running && pace < 1) press('real time', (quorate) => quorate.pace.set(1, id));
     }
     return isResumed;
@@ -314,7 +329,10 @@ export class RoomRun {
     this.#story.push(`${(this.#nowMs / 1000).toFixed(3)} ${what} [${documents}]`);
   }
 
-  /** A hash of the story, of every version of the room at every tab, and of all events that the open tabs hold. */
+  /**
+   * Returns a hash of the log, of every document version at every tab, and of the trace events in the open
+   * tabs.
+   */
   fingerprint(): string {
     const traces = this.lesson.open.map(({ room }) => JSON.stringify(room.trace.telemetry.events()));
     const text = [...this.#story, ...this.#digests, ...traces].join('\n');

@@ -3,18 +3,21 @@ import type { VirtualTab } from '../virtual-tab.js';
 
 const leading: ReadonlySet<string | null> = new Set(['leader', 'leading', 'primary']);
 
-/** The tabs of a class that are not this one. */
+/** Returns `tabs` without the given tabs. */
 export function without(tabs: readonly VirtualTab[], ...gone: readonly VirtualTab[]): readonly VirtualTab[] {
   return tabs.filter((tab) => !gone.includes(tab));
 }
 
 export function nth(tabs: readonly VirtualTab[], index: number): VirtualTab {
   const tab = tabs[index];
-  if (tab === undefined) throw new RangeError(`there are only ${tabs.length}`);
+  if (tab === undefined) throw new RangeError(`there are only ${tabs.length} tabs`);
   return tab;
 }
 
-/** Waits until all these tabs name one of them as their leader, and that one says so itself. */
+/**
+ * Advances time until all `tabs` agree on a leader among them that is in the leader role, and returns that
+ * tab.
+ */
 export function leaderOf(lesson: VirtualClass, tabs: readonly VirtualTab[]): VirtualTab {
   const find = (): VirtualTab | undefined => {
     const statuses = tabs.map(({ quorate }) => quorate.status());
@@ -25,11 +28,11 @@ export function leaderOf(lesson: VirtualClass, tabs: readonly VirtualTab[]): Vir
   };
   lesson.until(() => find() !== undefined);
   const leader = find();
-  if (leader === undefined) throw new Error('nobody leads');
+  if (leader === undefined) throw new Error('there is no leader');
   return leader;
 }
 
-/** Waits until all these tabs have applied the same entries. */
+/** Advances time until all `tabs` have the same applied index and store digest. */
 export function agreed(lesson: VirtualClass, tabs: readonly VirtualTab[]): void {
   const state = ({ quorate }: VirtualTab): string => {
     const { appliedIndex, digest } = quorate.status();
@@ -38,7 +41,10 @@ export function agreed(lesson: VirtualClass, tabs: readonly VirtualTab[]): void 
   lesson.until(() => new Set(tabs.map(state)).size === 1);
 }
 
-/** All that this tab's node has delivered in this run, sorted; what came twice stands there twice. */
+/**
+ * Returns the messages that this tab's node has delivered in the current run, sorted and including
+ * duplicates.
+ */
 export function delivered({ id, quorate }: VirtualTab): readonly string[] {
   const { run } = quorate.status();
   return quorate
@@ -49,7 +55,7 @@ export function delivered({ id, quorate }: VirtualTab): readonly string[] {
     .sort();
 }
 
-/** Waits until each of these tabs has delivered these messages, each once, and no other. */
+/** Advances time until each tab has delivered exactly these messages, once each. */
 export function haveAll(
   lesson: VirtualClass,
   tabs: readonly VirtualTab[],

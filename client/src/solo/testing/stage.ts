@@ -3,7 +3,10 @@ import { type RunViews, reduceRuns } from '../../views/model/reduce-runs.js';
 import type { ViewState } from '../../views/model/state.js';
 import type { VirtualTab } from '../virtual-tab.js';
 
-/** What a Stage shows that draws a tab's events one by one, as they come. */
+/**
+ * Reduces a tab's trace events one by one as they arrive, as the cluster view does. Returns a function that
+ * reads the current view state.
+ */
 export function stageOf(tab: VirtualTab): () => ViewState {
   let views: RunViews = new Map();
   const draw = (): void => {
@@ -17,10 +20,13 @@ export function stageOf(tab: VirtualTab): () => ViewState {
   let drawn = 0;
   tab.room.trace.telemetry.on(draw);
   draw();
-  return () => views.get(tab.quorate.status().run ?? '') ?? expect.fail('nothing is shown');
+  return () => views.get(tab.quorate.status().run ?? '') ?? expect.fail('there is no view for the current run');
 }
 
-/** All that does not depend on when it was read. */
+/**
+ * Extracts the parts of a view state that do not depend on when the events were received, so that two views
+ * can be compared.
+ */
 export const shown = ({ nodes, stores, deliveries, tallies, happened }: ViewState) => ({
   nodes: [...nodes.values()]
     .map(({ id, life, lab, observation, digest }) => ({ id, life, lab, observation, digest }))
@@ -28,7 +34,7 @@ export const shown = ({ nodes, stores, deliveries, tallies, happened }: ViewStat
   stores,
   deliveries,
   tallies: new Map([...tallies].sort()),
-  // What several did at about the same time may stand in one line, or in several; and so may entries that were committed.
+  // The view may merge near-simultaneous events or commits into one line, so expand them before comparing.
   happened: happened
     .flatMap(({ node, code, data }) => {
       const { first, last, term } = data;

@@ -1,14 +1,19 @@
 import { tellsAlone } from '../broadcast.js';
 import { type Family, placeOf } from './question.js';
 
-/** So long everybody watches a sender that is back, before it is clear that it sends nothing more of what it had said. */
+/**
+ * How long to wait after a sender restarts before concluding that it will not resend its broadcast, in ms.
+ */
 const backMs = 4_000;
-/** So long they wait for one that doesn't come back: its tab may be closed. */
+/** How long to wait for a crashed sender to restart, in ms. Its tab may have been closed. */
 const goneMs = 30_000;
 
-/** What is said to all. */
+/** Poll templates for broadcast protocols. */
 export const broadcasts = {
-  /** Its sender has crashed, all that it had sent has landed, and somebody lacks it. */
+  /**
+   * Offered when the sender has crashed, none of its messages is in flight, and some node has not delivered
+   * the broadcast.
+   */
   'will-hear': {
     offer: ({ story, quorum, underWay }) => {
       const [name, last] = [...story.broadcasts].at(-1) ?? [];

@@ -2,9 +2,12 @@ import { chosenIn, runningIn } from '../decision.js';
 import { upOf } from './lookups.js';
 import { type Family, nothingMs, placeOf } from './question.js';
 
-/** The one value that is chosen. */
+/** Poll templates for single-decree Paxos. */
 export const decisions = {
-  /** Whoever proposed a value is gone, and of those that run, no more than it takes, one has accepted it. Somebody wants another one. */
+  /**
+   * Offered when a value's proposer has crashed, exactly a quorum of acceptors is running, one of them has
+   * accepted the value, and another node wants to propose a different value.
+   */
   'which-value': {
     offer: ({ story, quorum }) => {
       const running = runningIn(story, quorum);
@@ -16,7 +19,7 @@ export const decisions = {
       if (held === undefined || chosenIn(story) !== null) return null;
       const { text: value, by } = held.value;
       const members = [...story.members].filter(([, { isUp }]) => isUp);
-      // Where a value is named already, all can see which one it is.
+      // Once a proposer is in phase 2, the screen already shows the answer.
       if (members.some(([node, { role }]) => node === by || role === 'proposing')) return null;
       const wishes = members.flatMap(([node, { observation }]) => {
         const wanted = observation?.detail['wanted'];

@@ -3,9 +3,9 @@ import { isLeading } from '../story.js';
 import { lackedBy, membersOf, upOf } from './lookups.js';
 import { type Family, nothingMs, placeOf } from './question.js';
 
-/** Who leads next. */
+/** Poll templates about the next leader. */
 export const elections = {
-  /** Two ask for the votes of one term. */
+  /** Offered when at least two nodes are candidates in the same term. */
   'who-wins': {
     offer: ({ story }) => {
       const asking = membersOf(story, ({ isUp, role }) => isUp && role === 'candidate');
@@ -21,18 +21,20 @@ export const elections = {
       return isOver ? placeOf(choices, 'nobody') : null;
     },
   },
-  /** The leader has crashed. */
+  /** Offered when the leader has crashed. */
   'who-leads': {
     offer: ({ story, protocol, quorum, patience, underWay, isStuck }) => {
       const last = story.moments.findLast(({ kind }) => kind === 'leads');
       if (last?.kind !== 'leads' || leadersOf(story).length > 0 || isStuck === true) return null;
-      // Its last heartbeat gives each a new patience, which says who stands first.
+      // Wait for the leader's last heartbeat: it resets the election timeouts, which determine the first
+      // candidate.
       if (underWay.has(last.node) && story.members.get(last.node)?.isUp === false) return null;
       const up = quorum.voters.filter((node) => story.members.get(node)?.isUp);
       const isEven = up.every((node) => lackedBy(story, { ...quorum, voters: up }, node) === null);
-      // There whoever knows most leads: where all know the same, nobody could say who that is.
+      // ZAB elects the node with the most complete log. If all logs are equal, students cannot predict the
+      // winner.
       if (protocol === 'zab' && isEven) return null;
-      // Under PBFT nobody misses a primary as long as nobody has asked for anything.
+      // PBFT backups run their view-change timer only while a request is pending.
       return !up.some((node) => patience.has(node))
         ? null
         : { about: [last.node, String(last.reign)], choices: [...up, 'nobody'] };

@@ -2,7 +2,7 @@ import type { QuestionFact, QuestionInput } from '../../api/types.js';
 import { broadcasts } from './broadcasts.js';
 import { decisions } from './decisions.js';
 import { elections } from './elections.js';
-import { lies } from './lies.js';
+import { byzantinePolls } from './lies.js';
 import { logs } from './logs.js';
 import { lackedBy, unheardBy } from './lookups.js';
 import type { Answer, Ready, Scene, Since } from './question.js';
@@ -11,7 +11,7 @@ import { reads } from './reads.js';
 export { tooMany } from './lies.js';
 export type { Lies, Scene } from './question.js';
 
-/** The best one first. */
+/** The topics of the built-in polls, in order of preference. */
 export const topics = [
   'who-wins',
   'what-is-read',
@@ -31,20 +31,22 @@ export type Topic = (typeof topics)[number];
 
 const ready: { readonly [topic in Topic]: Ready } = {
   ...elections,
-  ...lies,
+  ...byzantinePolls,
   ...logs,
   ...decisions,
   ...broadcasts,
   ...reads,
 };
 
-/** A question that fits a moment. */
+/** A built-in poll that applies to the current state of a run. */
 export type Question = Required<QuestionInput> & { readonly topic: Topic };
 
-/** They are about one word: who lacks another one helps nobody. */
+/**
+ * These polls concern one specific entry, so it would not help to show which other entries a node is missing.
+ */
 const ofWords: ReadonlySet<Topic> = new Set(['whose-word', 'is-struck', 'is-lost'] as const);
 
-/** The ready questions that fit a moment, the best one first. */
+/** Returns the built-in polls that apply to the current state of a run, best first. */
 export function questionsFor(scene: Scene): readonly Question[] {
   return topics.flatMap((topic) => {
     const offered = ready[topic].offer(scene);
@@ -52,7 +54,10 @@ export function questionsFor(scene: Scene): readonly Question[] {
   });
 }
 
-/** What has answered a question since it closed, as a place among its choices; null: nothing yet. */
+/**
+ * Returns the index of the choice that the run has shown to be correct since the poll closed. Returns
+ * `'none'` if no choice matches the outcome, and null if there is no outcome yet.
+ */
 export function answerTo(
   question: Pick<Question, 'about' | 'choices'> & { readonly topic: string },
   since: Since,

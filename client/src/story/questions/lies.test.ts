@@ -14,7 +14,10 @@ const honest: Lies = {
   areApart: false,
 };
 
-/** Ada leads, these are up, and so many words are decided and carried out by all. */
+/**
+ * Builds a narration in which Ada is primary, the nodes in `up` are running, and all nodes have executed the
+ * given number of commands.
+ */
 function told(words: number, up: readonly string[] = nodes): Story {
   const member = (node: string) => {
     const role = node === 'ada' ? 'primary' : 'backup';
@@ -48,7 +51,7 @@ function ask(topic: Topic, lies: Lies) {
       };
 }
 
-test('two of four conspire: they mislead the others, are too weak to, or nothing comes', () => {
+test('resolves the poll on two colluders among four nodes as divergence, agreement or no progress', () => {
   const club = new Map([['ada', ['colluding']]]);
   expect(ask('same-for-all', { ...honest, secret: club })).toBeUndefined();
   const lies = { ...honest, secret: new Map([...club, ['jun', ['colluding']]]) };
@@ -60,7 +63,7 @@ test('two of four conspire: they mislead the others, are too weak to, or nothing
   expect(answer?.(told(1), 90_000)).toBe('neither');
 });
 
-test('it takes as many as make a quorum with either half of the others', () => {
+test('computes how many colluders form a quorum with each half of the correct nodes', () => {
   const sizes = [4, 5, 6, 7].map((size) => {
     const voters = Array.from({ length: size }, (_, i) => `${i}`);
     const borne = Math.floor((size - 1) / 3);
@@ -69,7 +72,7 @@ test('it takes as many as make a quorum with either half of the others', () => {
   expect(sizes).toEqual([2, 3, 2, 3]);
 });
 
-test('one is silent: the next word is decided, unless another has crashed besides', () => {
+test('resolves the poll on a silent node as committed, unless another node has also crashed', () => {
   expect(ask('is-next-decided', honest)).toBeUndefined();
   const answer = ask('is-next-decided', { ...honest, secret: new Map([['jun', ['silent']]]) });
   expect(answer?.(told(1), 20_000)).toBeNull();
@@ -78,7 +81,7 @@ test('one is silent: the next word is decided, unless another has crashed beside
   expect(answer?.(told(1, ['ada', 'jun', 'lea']), 20_000)).toBe('no');
 });
 
-test('whoever is accused and has signed nothing of the kind is not found guilty', () => {
+test('does not name an accused node as Byzantine without signed proof', () => {
   const hearsay = [['ada', 'jun', 'lea']] as const;
   const answer = ask('who-lies', { ...honest, hearsay });
   expect(answer?.(told(1), 1_000)).toBe('nobody-knows');

@@ -5,14 +5,19 @@ import type { Story } from '../story.js';
 import { lastDecided, upOf } from './lookups.js';
 import { type Family, type Lies, longMs, nothingMs, placeOf } from './question.js';
 
-/** So many liars that agree with both halves of the others make each a quorum. */
+/**
+ * Returns the number of colluding Byzantine nodes that suffices to form a quorum with each half of the
+ * correct nodes.
+ */
 export function tooMany({ voters, needed }: Quorum): number {
   return 2 * needed - voters.length;
 }
 
-/** What comes of it that somebody lies. Nobody is named whom only the host knows of. */
-export const lies = {
-  /** Two nodes say that a third has told them different things. */
+/**
+ * Poll templates about Byzantine behaviour. They never name a Byzantine node that only the host knows about.
+ */
+export const byzantinePolls = {
+  /** Offered when two nodes claim that a third sent them conflicting messages. */
   'who-lies': {
     offer: ({ story, lies }) => {
       const accused = accusedIn(story, lies);
@@ -23,12 +28,13 @@ export const lies = {
     },
     answer: ({ about: [node = ''], choices }, { lies, watchedMs }) => {
       if (lies?.proved.has(node)) return placeOf(choices, node);
-      // Where all is signed, a proof comes soon. Without one those two may have made it up.
+      // With signed messages, proof arrives quickly. Without proof, the two accusers could be the Byzantine
+      // ones.
       const isHearsay = lies?.hearsay.some(([accused]) => accused === node) === true;
       return isHearsay || watchedMs >= longMs ? placeOf(choices, 'nobody-knows') : null;
     },
   },
-  /** More conspire than the protocol bears. */
+  /** Offered when more nodes collude than the protocol tolerates. */
   'same-for-all': {
     offer: ({ story, quorum, lies }) => {
       const club = secretly(lies, 'colluding');
@@ -41,13 +47,13 @@ export const lies = {
       if (watchedMs < nothingMs) return null;
       const news = [...story.decided.keys()].filter((index) => index > Number(before)).sort((a, b) => a - b);
       if (news.length === 0) return watchedMs < longMs ? null : placeOf(choices, 'neither');
-      // One word alone has no order.
+      // At least two new commands are needed to compare their order.
       const second = news[1] ?? Number.POSITIVE_INFINITY;
       const states = quorum.voters.flatMap((node) => story.members.get(node)?.observation ?? []);
       return states.every(({ appliedIndex }) => appliedIndex >= second) ? placeOf(choices, 'yes') : null;
     },
   },
-  /** A node has fallen silent, and nobody else knows which. */
+  /** Offered when a node is secretly silent. */
   'is-next-decided': {
     offer: ({ story, lies }) => {
       const [leader] = leadersOf(story);
@@ -66,7 +72,7 @@ export const lies = {
   },
 } satisfies Family;
 
-/** Whom two others hold something against, and those two. */
+/** Returns the most recently accused node followed by its two accusers, or null if there is no accusation. */
 function accusedIn({ moments }: Story, lies: Lies | undefined): readonly [NodeId, NodeId, NodeId] | null {
   const last = moments.findLast(({ kind }) => kind === 'two-stories');
   if (last?.kind === 'two-stories') return [last.node, last.told[0].to, last.told[1].to];

@@ -4,9 +4,9 @@ import { hasWord } from '../word.js';
 import { decidedAs, isDecided, isOvertaken, lackedBy, membersOf, nameOf, upOf, wordOf } from './lookups.js';
 import { type Family, longMs } from './question.js';
 
-/** What becomes of words in a log that all are to share. */
+/** Poll templates about the fate of entries in a replicated log. */
 export const logs = {
-  /** Two believe to lead, and each has a word that the other lacks. */
+  /** Offered when two nodes act as leader and each has an entry that the other lacks. */
   'whose-word': {
     offer: ({ story }) => {
       const [leader, stale] = leadersOf(story);
@@ -20,7 +20,7 @@ export const logs = {
       return first < 0 ? null : first;
     },
   },
-  /** Whoever said a word that was struck is here, and asks again. */
+  /** Offered when an entry was overwritten and its client is still running, so that it will retry. */
   'is-lost': {
     offer: ({ story }) => {
       const last = story.moments.at(-1);
@@ -36,12 +36,12 @@ export const logs = {
     },
     answer: ({ about: [, , index, name] }, { story, quorum, watchedMs }) => {
       const found = decidedAs(story, name);
-      // Its tab was loaded anew meanwhile, and asks for nothing.
+      // If the client's tab has reloaded in the meantime, it never retries.
       if (found === undefined) return upOf(story, quorum) >= quorum.needed && watchedMs >= longMs ? 0 : null;
       return found.index === Number(index) ? 2 : 1;
     },
   },
-  /** Somebody has a word where all others have decided on another one. */
+  /** Offered when a node holds an entry at an index where the others have committed a different one. */
   'is-struck': {
     offer: ({ story }) => {
       for (const word of story.waiting.values()) {
@@ -61,11 +61,11 @@ export const logs = {
     answer: ({ about: [node = '', , index, reign] }, { story }) => {
       const observation = story.members.get(node)?.observation ?? null;
       const place = { index: Number(index), reign: Number(reign), author: '', text: '', seenMs: 0 };
-      // A snapshot holds what was decided there.
+      // A snapshot that covers the index holds the committed entry, so this entry was overwritten.
       return observation !== null && hasWord(observation, place) !== true ? 1 : null;
     },
   },
-  /** A word waits, and too few are up. */
+  /** Offered when an entry is uncommitted and fewer than a quorum of voters are running. */
   'when-decided': {
     offer: ({ story, quorum }) => {
       if (upOf(story, quorum) >= quorum.needed) return null;
@@ -79,11 +79,11 @@ export const logs = {
     },
     answer: ({ about: [, , up, name] }, { story, quorum, watchedMs }) => {
       if (decidedAs(story, name) !== undefined) return upOf(story, quorum) > Number(up) ? 1 : 0;
-      // Those who have it are not among those who have come back.
+      // A quorum is running again, but none of its nodes stores the entry.
       return upOf(story, quorum) >= quorum.needed && watchedMs >= longMs ? 2 : null;
     },
   },
-  /** Somebody is down, and has missed something. */
+  /** Offered when a crashed node has missed some entries. */
   'what-is-left': {
     offer: ({ story, quorum }) => {
       const [node] = quorum.voters.filter(

@@ -3,7 +3,10 @@ import type { Quorum } from '../headline.js';
 import type { Member, Story } from '../story.js';
 import { hasWord, isSameRequest, type Word } from '../word.js';
 
-/** The last word that this node lacks, of those that other voters have. */
+/**
+ * Returns the text of the latest command that another voter stores and this node lacks, or null if there is
+ * none.
+ */
 export function lackedBy(
   { members, waiting, decided }: Story,
   { voters }: Quorum,
@@ -23,7 +26,7 @@ export function lackedBy(
   return missed?.text ?? null;
 }
 
-/** The newest word that waits at `node`, and that `without` lacks. */
+/** Returns the newest uncommitted entry that `node` stores and the node `without` does not. */
 export function wordOf(
   { members, waiting, decided }: Story,
   node: NodeId,
@@ -38,7 +41,7 @@ export function wordOf(
   );
 }
 
-/** Something else is decided in its place. */
+/** Returns whether a different entry has been committed at this entry's index. */
 export function isOvertaken({ members }: Story, word: Word): boolean {
   return [...members.values()].some(
     ({ observation }) =>
@@ -46,22 +49,28 @@ export function isOvertaken({ members }: Story, word: Word): boolean {
   );
 }
 
-/** Asked for once, it may stand in several places, and is carried out in one. */
+/**
+ * Returns whether the entry's request is committed at any index. A retried request can appear at several
+ * indexes but executes once.
+ */
 export function isDecided({ decided }: Story, word: Word): boolean {
   return [...decided.values()].some((other) => isSameRequest(other, word));
 }
 
-/** A word's name among all that anybody has asked for: the same one may be said twice. */
+/**
+ * Returns a key that identifies the entry's client request. The text is not unique, because the same command
+ * can be submitted twice.
+ */
 export function nameOf({ author, request }: Word): string {
   return `${author} ${request}`;
 }
 
-/** The word of this name, once it is decided. */
+/** Returns the committed entry with the given request key, if any. */
 export function decidedAs({ decided }: Story, name: string | undefined): Word | undefined {
   return [...decided.values()].find((word) => nameOf(word) === name);
 }
 
-/** How many voters run. */
+/** Returns the number of running voters. */
 export function upOf({ members }: Story, { voters }: Quorum): number {
   return voters.filter((node) => members.get(node)?.isUp).length;
 }
@@ -73,12 +82,12 @@ export function membersOf(
   return [...members].filter(([, member]) => isMeant(member));
 }
 
-/** The place of the last word that is decided; 0 for none. */
+/** Returns the index of the last committed command, or 0 if there is none. */
 export function lastDecided({ decided }: Story): number {
   return Math.max(0, ...decided.keys());
 }
 
-/** The last thing that was said to all, where this node has not heard it. */
+/** Returns the text of the latest broadcast if this node has not delivered it, or null otherwise. */
 export function unheardBy({ broadcasts }: Story, node: NodeId): string | null {
   const last = [...broadcasts.values()].at(-1);
   return last === undefined || last.at.has(node) ? null : last.text;

@@ -3,60 +3,66 @@ import type { QuestionInput } from '../../api/types.js';
 import type { Quorum } from '../headline.js';
 import type { Story } from '../story.js';
 
-/** What a tab knows of lies in a run, beside what the nodes tell of themselves. */
+/** This tab's knowledge of the Byzantine nodes in a run, beyond what their traces show. */
 export type Lies = {
-  /** How each liar lies whom nobody knows of but its own tab and this one. */
+  /** The strategies of each secret Byzantine node, which are known only to that node's tab and this one. */
   readonly secret: ReadonlyMap<NodeId, readonly string[]>;
-  /** Liars whom everybody knows. */
+  /** The Byzantine nodes that have been revealed to the whole room. */
   readonly revealed: ReadonlySet<NodeId>;
-  /** Those whose own signatures prove it. */
+  /** The nodes that their own signed messages prove to be Byzantine. */
   readonly proved: ReadonlySet<NodeId>;
-  /** Who has told two others different things, by their word alone. */
+  /** Unsigned accusations of equivocation, each listing the accused node and its two accusers. */
   readonly hearsay: readonly (readonly [NodeId, NodeId, NodeId])[];
   /** Two nodes have committed different commands at the same position. */
   readonly areApart: boolean;
 };
 
-/** What a question needs to know of a run at one moment. */
+/** The state of a run from which polls are suggested. */
 export type Scene = {
   readonly story: Story;
-  /** What runs. */
+  /** The name of the running protocol. */
   readonly protocol: string | null;
   readonly quorum: Quorum;
-  /** How long each node still waits before it does something about a missing leader, ms. */
+  /** The time left on each node's election timeout, in ms. */
   readonly patience: ReadonlyMap<NodeId, number>;
-  /** Who has sent something that has not landed yet. */
+  /** The nodes that have sent a message that is still in flight. */
   readonly underWay: ReadonlySet<NodeId>;
-  /** Whose clocks go too slow. */
+  /** The nodes whose clocks run slow. */
   readonly slow?: ReadonlySet<NodeId>;
-  /** Cuts leave nobody enough others to decide anything. */
+  /** True if the network is partitioned and no partition has a quorum. */
   readonly isStuck?: boolean;
-  /** Absent where nobody could lie. */
+  /** Absent if the run cannot have Byzantine nodes. */
   readonly lies?: Lies;
 };
 
-/** After a question has closed: what is so now, and for how long people have watched, ms. */
+/** The state of a run after a poll has closed. `watchedMs` is how long the class has watched since then. */
 export type Since = Pick<Scene, 'story' | 'protocol' | 'quorum' | 'lies'> & { readonly watchedMs: number };
 
-/** So long everybody watches that nothing happens, before that is the answer. */
+/** How long the class must watch without progress before "nothing happens" becomes a poll's answer, in ms. */
 export const nothingMs = 10_000;
 
-/** So long a word may be under way before nobody expects anything of it any more. */
+/** How long a command may stay uncommitted before a poll concludes that it will never commit, in ms. */
 export const longMs = 6 * nothingMs;
 
-/** A place among the choices; `none`: what happened is none of them; null: nothing has answered the question yet. */
+/**
+ * The index of the correct choice, `'none'` if the outcome matches no choice, or null if there is no outcome
+ * yet.
+ */
 export type Answer = number | 'none' | null;
 
-/** What is asked. `about` holds nodes, words, numbers, and names of requests. */
+/** The content of a poll. `about` holds its parameters: node ids, command texts, numbers and request keys. */
 type Asked = Required<Pick<QuestionInput, 'about' | 'choices'>>;
 
 export type Ready = {
-  /** Null where what answers it can't come, or where all can see the answer already. */
+  /**
+   * Returns the poll for this state, or null if the run cannot produce an answer or the answer is already
+   * visible.
+   */
   readonly offer: (scene: Scene) => Asked | null;
   readonly answer: (question: Asked, since: Since) => Answer;
 };
 
-/** Ready questions by their topics. */
+/** Poll templates, keyed by topic. */
 export type Family = { readonly [topic: string]: Ready };
 
 export function placeOf(choices: readonly string[], choice: string): number | 'none' {

@@ -7,27 +7,27 @@ import { hear, hearEnd, type Story } from '../story.js';
 import { answerTo, type Question, questionsFor, type Topic } from './index.js';
 
 const isFull = process.env['QUORATE_FULL'] === '1';
-/** What was asked so shortly before the end of a run has not been answered yet, lab ms. */
+/** A poll asked within this many ms of cluster time before the end of a run may remain unresolved. */
 const soonMs = 5_000;
-/** Who stands still, or has few turns, can't tell what it has come to. */
+/** Faults that are excluded because an affected node cannot report its state promptly and accurately. */
 const untold = new Set(['throttling', 'freezing', 'sleeping', 'pauses', 'liars']);
 const faults = new Set(faultKinds.filter((kind) => !untold.has(kind)));
 
-/** So much slower than real a class looks on. */
+/** The factor by which a class slows the run down. */
 const slower = 20;
 
 type Asked = { readonly question: Question; readonly atMs: number };
 
-/** In these seeds somebody crashes, and there is something to ask. */
+/** In each of these seeds a node crashes, so that a poll is suggested. */
 test.each([
   ['raft', [1, 2, 3, 4], 'who-leads'],
   ['multi-paxos', [1], 'who-leads'],
   ['zab', [6], 'what-is-left'],
   ['pbft', [1, 2], 'what-is-left'],
-] as const)('%s: ready questions are answered, and right', (name, few, expected) => {
+] as const)('%s: every suggested poll is eventually resolved with the correct answer', (name, few, expected) => {
   const seeds = isFull ? Array.from({ length: 200 }, (_, i) => i + 1) : few;
   const protocol = findSimulated(name);
-  if (protocol === null) throw new Error(`there is no ${name}`);
+  if (protocol === null) throw new Error(`The simulator has no protocol named ${name}.`);
   const asked = new Set<Topic>();
   const voters = ['node1', 'node2', 'node3', 'node4', 'node5'];
   const quorum = { voters, needed: majority(voters.length) };
@@ -76,13 +76,13 @@ test.each([
         }
       },
     });
-    // Where too few are up, or nobody leads, a class waits, too.
+    // A poll may stay open while there is no quorum or no leader.
     const up = voters.filter((id) => story.members.get(id)?.isUp);
     const isStuck = up.length < quorum.needed || leadersOf(story).length === 0;
     for (const [topic, { atMs, question }] of open) {
       const isGone = topic === 'what-is-left' && story.members.get(question.about[0] ?? '')?.isUp === false;
       const watchedMs = slower * (endMs - atMs);
-      // What never happens is told by nobody, but by the time that has passed.
+      // No trace event reports that nothing happened, so only elapsed time resolves such a poll.
       const isTold = answerTo(question, { story, protocol: name, quorum, watchedMs }) !== null;
       if (!isGone && !isTold && !isStuck && endMs - atMs > soonMs)
         expect({ seed, topic, atMs }).toBe('answered');
@@ -113,7 +113,7 @@ function isRight(
   }
 }
 
-test('a word that somebody else has said before answers nothing', () => {
+test('does not resolve a poll from another request that has the same command text', () => {
   const said = (index: number, author: string, request: string) =>
     [index, { index, reign: 1, author, text: 'pizza', request, seenMs: 0 }] as const;
   const question = {
@@ -133,7 +133,7 @@ test('a word that somebody else has said before answers nothing', () => {
   expect(answer(said(1, 'minji', '2'), said(2, 'ada', '2'))).toBe(0);
 });
 
-test('a read that nobody answers is told after a while, and nothing of a reader that is gone', () => {
+test('resolves the stale-read poll as unanswered after a timeout, and as void if the reader has crashed', () => {
   const question = {
     topic: 'what-is-read',
     about: ['ada', 'lunch', 'tea', '5'],
@@ -152,6 +152,6 @@ test('a read that nobody answers is told after a while, and nothing of a reader 
   expect(answer(true, 0)).toBeNull();
   expect(answer(true, 60_000)).toBe(2);
   expect(answer(false, 0)).toBe('none');
-  // What it had read before the change says nothing.
+  // A read from before the change does not resolve the poll.
   expect([answer(true, 0, 4), answer(true, 0, 5)]).toEqual([null, 0]);
 });

@@ -2,9 +2,12 @@ import { leadersOf } from '../headline.js';
 import { hasWord } from '../word.js';
 import { type Family, nothingMs, placeOf } from './question.js';
 
-/** What a read shows. */
+/** Poll templates about the result of a read. */
 export const reads = {
-  /** Whose clock is slow still believes in a lease. It leads no more, and what it would read has been changed since. */
+  /**
+   * Offered when a deposed leader with a slow clock still considers its lease valid, and the value that it
+   * would read has since changed.
+   */
   'what-is-read': {
     offer: ({ story, slow }) => {
       const [, ...stale] = leadersOf(story);
@@ -16,7 +19,7 @@ export const reads = {
       const older = written.findLast(
         (word) => word.path === newer?.path && hasWord(observation, word) !== false,
       );
-      // Where it has read since, all can see what it says.
+      // If the node has served a read since the change, the screen already shows the answer.
       const hasRead = (story.leaseReads.get(reader) ?? 0) >= (newer?.index ?? 0);
       if (newer?.path === undefined || older === undefined || older.text === newer.text || hasRead)
         return null;
@@ -26,10 +29,10 @@ export const reads = {
       };
     },
     answer: ({ about: [reader = '', , , index], choices }, { story, watchedMs }) => {
-      // It did not know of the change.
+      // The node served a stale read.
       if ((story.leaseReads.get(reader) ?? 0) >= Number(index)) return 0;
       const member = story.members.get(reader);
-      // Who is back among the others, or down, is not whom it was about.
+      // The poll no longer applies if the node has caught up or crashed.
       if (member?.isUp !== true || (member.observation?.commitIndex ?? 0) >= Number(index)) return 'none';
       return watchedMs >= nothingMs ? placeOf(choices, 'no-answer') : null;
     },

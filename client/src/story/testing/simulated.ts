@@ -6,27 +6,35 @@ import type { When } from '../moments.js';
 import { noStory } from '../no-story.js';
 import { hear, hearEnd, type Story } from '../story.js';
 
-/** What all nodes were like at a moment, by their own states: null for one that was down. */
+/** The actual state of every simulated node at one time. A node that was down maps to null. */
 export type Truth = { readonly atMs: number; readonly nodes: ReadonlyMap<NodeId, Observation | null> };
 
-/** `recent`: the truth now, and shortly before. */
+/**
+ * The narration at one step of a simulation. `recent` holds the actual node states now and shortly before.
+ */
 export type Told = {
   readonly seed: number;
   readonly story: Story;
   readonly when: When;
   readonly voters: Quorum['voters'];
   readonly recent: readonly Truth[];
-  /** Messages that have not landed yet, and when they were sent. */
+  /** The messages in flight, with the times at which they were sent. */
   readonly underWay: ReadonlyMap<MessageId, number>;
 };
 
 type World = Parameters<NonNullable<SeedOptions['onTrace']>>[1];
 
-/** A node tells its news once its step is done: others may have taken one meanwhile. */
+/**
+ * Tolerance for late reports, in ms. A node reports its state after its step ends, and other nodes may step
+ * in between.
+ */
 const lagMs = 1;
-/** The class watches twenty times slower: more is said of each second. */
+/** A class watches twenty times slower than real time, which produces more headlines per simulated second. */
 const pace = 1 / 20;
-/** What passes between nodes changes none of them before they tell so. */
+/**
+ * Trace events about the network. They do not change the narration, because nodes report state changes
+ * separately.
+ */
 const quiet: ReadonlySet<TraceEvent['type']> = new Set([
   'sent',
   'arrived',
@@ -35,16 +43,21 @@ const quiet: ReadonlySet<TraceEvent['type']> = new Set([
   'touched',
   'peer',
 ]);
-/** What has not landed after so long is lost, however often links are clogged: ms of the lab. */
+/**
+ * A message in flight for longer than this many ms of cluster time counts as lost, even on congested links.
+ */
 const flightMsMax = 5_000;
-/** Who stands still, or has few turns, can't tell what it has come to. */
+/** Faults that are excluded because an affected node cannot report its state promptly and accurately. */
 const untold = new Set(['throttling', 'freezing', 'sleeping', 'pauses', 'liars']);
 const faults = new Set(faultKinds.filter((kind) => !untold.has(kind)));
 
-/** Tells the stories of these seeds under the simulator's faults, and has `look` hold each against the nodes themselves. */
+/**
+ * Simulates seeds 1 to `seeds` with faults, and after each step calls `check` with the narration and the
+ * actual node states.
+ */
 export function tellSeeds(name: string, seeds: number, look: (told: Told) => void, steps = 2_000): void {
   const protocol = findSimulated(name);
-  if (protocol === null) throw new Error(`there is no ${name}`);
+  if (protocol === null) throw new Error(`The simulator has no protocol named ${name}.`);
   for (let seed = 1; seed <= seeds; seed++) {
     let story: Story = noStory;
     let recent: readonly Truth[] = [];
@@ -71,7 +84,7 @@ export function tellSeeds(name: string, seeds: number, look: (told: Told) => voi
   }
 }
 
-/** Until its disk is open, a node is not there yet. */
+/** Returns each node's actual state. A node counts as down until it has opened its disk. */
 function statesOf(world: World): Truth['nodes'] {
   return new Map(
     world.nodes.map(({ id, host }) => {

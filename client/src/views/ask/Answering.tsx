@@ -6,7 +6,10 @@ import { isVoid } from './away.js';
 import { sceneOf } from './scene.js';
 import { ofSecrets } from './stops.js';
 
-/** Shows nothing: after this tab's question has closed it watches what happens, and tells everybody what has answered it. */
+/**
+ * Watches the run after this tab's poll has closed, and publishes the correct answer once the run shows it.
+ * Renders nothing.
+ */
 export function Answering() {
   const screen = useScreen();
   const closed = useRef<{ readonly serial: number; watchedMs: number; atMs: number; isTold: boolean } | null>(
@@ -16,13 +19,13 @@ export function Answering() {
   const question = screen.question.value;
   const scene = sceneOf(screen);
   useEffect(() => {
-    // Another group's story answers nothing.
+    // Events in another group's run cannot resolve the poll.
     if (question?.phase !== 'closed' || question.run !== (screen.run ?? null)) return;
     const atMs = performance.now();
     if (closed.current?.serial !== question.serial)
       closed.current = { serial: question.serial, watchedMs: 0, atMs, isTold: false };
     const { current } = closed;
-    // While the lab stands still nothing can answer it.
+    // Time spent paused does not count as watching.
     if (!screen.app.status.value.paused) current.watchedMs += atMs - current.atMs;
     current.atMs = atMs;
     const right = answerTo(question, { ...scene, watchedMs: current.watchedMs });
@@ -33,7 +36,7 @@ export function Answering() {
         const isNone = right === 'none' || isVoid(question, right, scene.story, screen.tabs);
         await screen.app.quorate.questions.tell(isNone ? null : right);
         if (ofSecrets.has(question.topic)) screen.storyTold(null);
-        // Now everybody may know, also when the question is gone.
+        // Reveal the Byzantine node, so that it stays marked after the poll is dismissed.
         const liar = question.topic === 'who-lies' && right !== 'none' ? question.choices[right] : undefined;
         if (liar !== undefined && isSecret(screen, liar)) await screen.app.quorate.reveal(liar);
       } catch (error) {
@@ -45,7 +48,7 @@ export function Answering() {
   return null;
 }
 
-/** This tab knows that the node lies, and not everybody does. */
+/** Returns whether this tab knows that the node is Byzantine and the room does not. */
 function isSecret(screen: Screen, node: string): boolean {
   const liars = screen.app.room.value?.liars ?? [];
   return liars.some((liar) => liar.node === node && !liar.revealed && !liar.ended);

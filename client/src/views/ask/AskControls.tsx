@@ -7,7 +7,10 @@ import { asleepOf } from './away.js';
 import { goOn } from './go-on.js';
 import { wordsOfQuestion } from './question-words.js';
 
-/** For who has asked: how the question goes on. What people have chosen is shown on demand: this screen may be on the wall, too. */
+/**
+ * The buttons with which a poll's owner advances it. Response counts are hidden by default, because this
+ * screen may be projected.
+ */
 export function AskControls(props: { readonly question: QuestionInfo }) {
   const { question } = props;
   const screen = useScreen();
@@ -15,7 +18,10 @@ export function AskControls(props: { readonly question: QuestionInfo }) {
   const { questions } = screen.app.quorate;
   const [isOpen, setIsOpen] = useState(false);
   const takesAnswers = question.phase === 'open' || question.phase === 'talk';
-  /** What happens answers a ready question; of one's own everybody is told what the others say. */
+  /**
+   * Closes the poll. The run resolves a built-in poll, whereas a custom poll only publishes the response
+   * counts.
+   */
   const close = async (): Promise<void> => {
     if (question.topic === 'own') return questions.tell(null);
     if (question.topic === 'warm-up')
@@ -56,7 +62,7 @@ export function AskControls(props: { readonly question: QuestionInfo }) {
   );
 }
 
-/** How many have chosen what, and had before they talked. */
+/** Shows how many students picked each choice, before and after the discussion. */
 function Counts({ question }: { readonly question: QuestionInfo }) {
   const screen = useScreen();
   const { choices } = wordsOfQuestion(screen, question);

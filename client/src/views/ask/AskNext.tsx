@@ -6,13 +6,13 @@ import { useScreen } from '../screen.js';
 import { wordsOfQuestion } from './question-words.js';
 import { sceneOf } from './scene.js';
 
-/** The question that fits this moment, ready to be asked by one press. */
+/** A button that starts the built-in poll that best fits the current state of the run. */
 export function AskNext() {
   const screen = useScreen();
   const text = runStrings.value.questions;
   useTick(500);
   if (!screen.mayManage || screen.question.value !== null) return null;
-  // Alone there is nobody to ask.
+  // The playground has no class to poll.
   const [best] = screen.app.lab === null ? questionsFor(sceneOf(screen)) : [];
   if (best === undefined) return <GoOn />;
   const ask = pieces(wordsOfQuestion(screen, best).ask)
@@ -30,7 +30,7 @@ export function AskNext() {
   );
 }
 
-/** Where all stands still and nothing is to be asked, the next step is to go on. */
+/** A Resume button, shown when the run is paused and no poll applies. */
 function GoOn() {
   const screen = useScreen();
   if (!screen.isOn || !screen.app.status.value.paused || screen.pastOff() !== null) return null;
@@ -41,7 +41,7 @@ function GoOn() {
   );
 }
 
-/** Any other question. */
+/** A button that opens the dialog for choosing or writing a poll. */
 export function AskSomething() {
   const screen = useScreen();
   if (!screen.mayManage || screen.question.value !== null || screen.app.lab !== null) return null;

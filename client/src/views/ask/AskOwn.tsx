@@ -8,16 +8,19 @@ import { useScreen } from '../screen.js';
 import { letterOf, wordsOfQuestion } from './question-words.js';
 import { sceneOf } from './scene.js';
 
-/** Answers that one's own question can have. */
+/** Maximum number of choices in a custom poll. */
 const choicesMax = 6;
 
-/** For who is early: it tries every phone, and the last row. */
+/**
+ * Creates a warm-up poll for before the first run. It checks that every phone works and that the back row can
+ * read the projector.
+ */
 function warmUp(choices: readonly string[]): QuestionInput {
   const word = choices[Math.floor(Math.random() * choices.length)] ?? '';
   return { topic: 'warm-up', about: [word], choices };
 }
 
-/** All ready questions that fit this moment, and one's own. */
+/** A form that lists the applicable built-in polls and lets the host write a custom one. */
 export function AskOwn() {
   const screen = useScreen();
   const text = runStrings.value.questions;

@@ -4,7 +4,7 @@ import { useScreen } from '../screen.js';
 import { AskControls } from './AskControls.js';
 import { wordsOfQuestion } from './question-words.js';
 
-/** The question of this tab, where no Stage shows it. */
+/** Shows this tab's own poll and its controls on screens other than the cluster view. */
 export function AskedBar() {
   const screen = useScreen();
   const question = screen.question.value;

@@ -11,7 +11,7 @@ import { type QuestionWords, reasonOf, wordsOfQuestion } from './question-words.
 /** An answer normally arrives at once; only a longer delay is worth a message. */
 const delayNoticeMs = 1_000;
 
-/** What everybody sees who is asked, in the place of all else. */
+/** The full-screen page that students and projector views see during a poll. */
 export function QuestionPage() {
   const screen = useScreen();
   const question = screen.question.value;
@@ -21,7 +21,7 @@ export function QuestionPage() {
   return (
     <>
       <Step question={question} words={words} />
-      {/* Who has asked may be gone. */}
+      {/* A co-host can withdraw the poll, because its owner may have left. */}
       {screen.mayManage && (
         <Button kind="quiet" onClick={() => screen.act(() => screen.app.quorate.questions.withdraw())}>
           {runStrings.value.questions.takeAway}
@@ -84,7 +84,7 @@ function Asked({ question, words }: Props) {
   );
 }
 
-/** The lab goes on, and everybody looks at the wall. */
+/** Asks the student to watch the projector while the run continues. */
 function Waiting({ question, words }: Props) {
   const text = runStrings.value.questions;
   const own = question.own === null ? undefined : words.choices[question.own];
@@ -120,7 +120,7 @@ function Told({ question, words }: Props) {
               : text.isWrong}
       </h1>
       <dl>
-        {/* Who has said nothing reads it above. */}
+        {/* For a student who did not answer, the heading already shows the correct choice. */}
         {came !== undefined && chosen !== undefined && (
           <div>
             <dt>{text.answer}</dt>

@@ -10,7 +10,10 @@ import type { QuestionWords } from './question-words.js';
 
 type Props = { readonly question: QuestionInfo; readonly words: QuestionWords };
 
-/** What one has to see to answer: who is up, whose patience ends first, who lacks what. The same picture for everybody. */
+/**
+ * Draws the cluster state that students need to answer a poll: which nodes are running, their election
+ * timeouts and their missing entries. Every tab shows the same diagram.
+ */
 export function QuestionPicture({ question, words }: Props) {
   const screen = useScreen();
   const text = runStrings.value.questions;
@@ -53,7 +56,7 @@ export function QuestionPicture({ question, words }: Props) {
                 ) : (
                   <path class="cross" d={`M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`} />
                 )}
-                {/* A ring says something where the hint says what. */}
+                {/* Draw the timeout ring only if the poll has a hint that explains it. */}
                 {fact.patience !== null && words.hint !== '' && (
                   <>
                     <circle class="whole" r={reach} />

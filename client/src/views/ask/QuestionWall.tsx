@@ -6,7 +6,7 @@ import { Sentence } from '../parts/Sentence.js';
 import { QuestionPicture } from './QuestionPicture.js';
 import type { QuestionWords } from './question-words.js';
 
-/** A question as the last row reads it, while the lab stands still. */
+/** Shows an open poll in the projector view, in type that is large enough for the back row. */
 export function QuestionWall(props: { readonly question: QuestionInfo; readonly words: QuestionWords }) {
   const { question, words } = props;
   const text = runStrings.value.questions;
@@ -45,7 +45,7 @@ export function QuestionWall(props: { readonly question: QuestionInfo; readonly 
         <p>
           {words.hint} {question.phase === 'talk' && text.talkNow}
         </p>
-        {/* For who comes late. */}
+        {/* The join address, for students who arrive late. */}
         <p>
           {invite.address} <strong>{spoken(invite.code)}</strong>
         </p>

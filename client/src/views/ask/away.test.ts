@@ -13,21 +13,21 @@ const facts = [
 ];
 const tomas = (change: Partial<TabInfo>): readonly TabInfo[] => [awake, { ...awake, id: 'tomas', ...change }];
 
-test('a node sleeps on a phone that shows something else, and where nothing is heard of it', () => {
+test('treats a hidden tab on a phone or a tab with a silent link as unresponsive', () => {
   const asleep = (change: Partial<TabInfo>) => asleepOf({ facts }, tomas(change));
   expect(asleep({})).toEqual([]);
   expect(asleep({ hidden: true })).toEqual(['tomas']);
   expect(asleep({ hidden: true, browser: 'Chrome/laptop' })).toEqual([]);
   expect(asleep({ link: 'silent', browser: 'Chrome/laptop' })).toEqual(['tomas']);
-  // All can see that these are not there.
+  // Crashed nodes are not listed, because the screen already shows them as down.
   expect(asleep({ hidden: true, lab: 'crashed' })).toEqual([]);
   expect(asleep({ hidden: true, presence: 'crashed' })).toEqual([]);
-  // A client, or who was down already.
+  // Neither a client nor a node that was already down is listed.
   expect(asleep({ id: 'lea', hidden: true })).toEqual([]);
   expect(asleep({ id: 'jun', hidden: true })).toEqual([]);
 });
 
-test('a question is void where somebody has gone or come back since, and nobody has said what came', () => {
+test('voids a poll if a node has crashed or restarted since it started and no student chose the outcome', () => {
   const member = { life: 1, role: '', reign: 1, observation: null };
   const after = (
     up: readonly string[],
@@ -42,8 +42,8 @@ test('a question is void where somebody has gone or come back since, and nobody 
   expect(after(['ada'], [0, 9])).toBe(true);
   expect(after(['ada', 'tomas', 'jun'], [0, 9])).toBe(true);
   expect(after(['ada', 'tomas'], [0, 9], { hidden: true })).toBe(true);
-  // Somebody has foreseen it.
+  // One student predicted the outcome.
   expect(after(['ada'], [1, 8])).toBe(false);
-  // There, the return is the answer.
+  // For this topic, the restart is itself the answer.
   expect(after(['ada', 'tomas', 'jun'], [0, 9], {}, 'when-decided')).toBe(false);
 });

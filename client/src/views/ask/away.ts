@@ -1,7 +1,7 @@
 import type { QuestionInfo, TabInfo } from '../../api/types.js';
 import type { Story, Topic } from '../../story/index.js';
 
-/** What answers these depends on who is there. */
+/** The poll topics whose answer depends on which nodes are running. */
 const ofThoseUp: ReadonlySet<string> = new Set<Topic>([
   'who-leads',
   'who-wins',
@@ -11,7 +11,10 @@ const ofThoseUp: ReadonlySet<string> = new Set<Topic>([
   'same-for-all',
 ]);
 
-/** Nodes that were up when the question was asked, and may do nothing now: nothing is heard of them, or they are on a phone that shows something else. */
+/**
+ * Returns the nodes that were running when the poll started but may be suspended now, because their link is
+ * silent or they are a hidden tab on a phone.
+ */
 export function asleepOf(
   { facts }: Pick<QuestionInfo, 'facts'>,
   tabs: readonly TabInfo[],
@@ -23,7 +26,10 @@ export function asleepOf(
   });
 }
 
-/** Nobody has foreseen what came, and nobody could: since the question was asked a node has gone, fallen asleep or come back. */
+/**
+ * Returns whether a poll should be voided as unfair: no student chose the actual outcome, and a node has
+ * crashed, restarted or been suspended since the poll started.
+ */
 export function isVoid(
   question: Pick<QuestionInfo, 'topic' | 'facts' | 'counts'>,
   right: number,

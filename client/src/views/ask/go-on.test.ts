@@ -4,7 +4,10 @@ import { noStory } from '../../story/index.js';
 import type { Screen } from '../screen.js';
 import { sayWords } from './go-on.js';
 
-/** A host's screen, where Ada lies and Jun is down. Answers with what was said, and through whom. */
+/**
+ * Submits two presets from a host's screen on which Ada is Byzantine and Jun is down. Returns each message
+ * with the node that submitted it.
+ */
 function wordsSaid(own: { readonly running: boolean }): readonly string[] {
   const said: string[] = [];
   const voters = ['host', 'ada', 'jun', 'mia'];
@@ -29,7 +32,7 @@ function wordsSaid(own: { readonly running: boolean }): readonly string[] {
   return said;
 }
 
-test('the host says words itself; where its node is down, another one does that runs and tells the truth', () => {
+test('submits presets from the host’s node, or from a running correct node if the host’s node is down', () => {
   expect(wordsSaid({ running: true })).toEqual(['host: kimbap', 'host: tea']);
   expect(wordsSaid({ running: false })).toEqual(['mia: kimbap', 'mia: tea']);
 });

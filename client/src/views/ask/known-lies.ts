@@ -4,10 +4,13 @@ import { firstApart } from '../model/contents.js';
 import type { Screen } from '../screen.js';
 import { violationOf } from '../stage/violation.js';
 
-/** Stories that begin with secret liars. Of any others no button on the Stage may tell: it may be on the projector. */
+/**
+ * The scenarios that start with secret Byzantine nodes. Outside them, no button may hint at a secret node,
+ * because the cluster view may be projected.
+ */
 const ofLiars: ReadonlySet<string | null> = new Set(['silent', 'conspiracy']);
 
-/** What this tab knows of lies in the run that it looks at; reads signals. */
+/** Returns this tab's knowledge of the Byzantine nodes in the displayed run. Reads signals. */
 export function knownLies(screen: Screen): Lies {
   const { run } = screen.app.status.value;
   const liars = screen.app.room.value?.liars ?? [];

@@ -4,22 +4,22 @@ import { pieces } from '../../strings/index.js';
 import type { Screen } from '../screen.js';
 import { reasonOf, wordsOfQuestion } from './question-words.js';
 
-test('a topic that no screen knows is put as it stands, whatever it is called', () => {
+test('shows a poll with an unknown topic verbatim, even if the topic is named like an Object property', () => {
   const screen = {
     profile: { words: 'raft' },
     tab: () => undefined,
     nameOf: (id: string) => id,
   } as unknown as Screen;
   for (const topic of ['own', 'constructor', 'toString']) {
-    const words = wordsOfQuestion(screen, { topic, about: ['Why?'], choices: ['constructor', 'tea'] });
-    expect(words).toMatchObject({ ask: 'Why?', before: '', hint: '' });
-    expect(words.choices.map(({ text }) => text)).toEqual(['constructor', 'tea']);
+    const pollText = wordsOfQuestion(screen, { topic, about: ['Why?'], choices: ['constructor', 'tea'] });
+    expect(pollText).toMatchObject({ ask: 'Why?', before: '', hint: '' });
+    expect(pollText.choices.map(({ text }) => text)).toEqual(['constructor', 'tea']);
   }
   const ready = wordsOfQuestion(screen, { topic: 'who-leads', about: ['a'], choices: ['constructor', 'b'] });
   expect(ready.choices.map(({ text }) => text)).toEqual(['constructor', 'b']);
 });
 
-test('who leads is told with its reason, which is another one in each protocol', () => {
+test('explains the outcome of an election with a reason specific to each protocol', () => {
   const tabs = ['lea', 'jun', 'ada'];
   const why = (words: string, own: number | null): string => {
     const screen = { tab: (id: string) => tabs.find((tab) => tab === id), nameOf: (id: string) => id };

@@ -3,9 +3,9 @@ import { isolated, runStrings, type TopicWords } from '../../strings/index.js';
 import { written } from '../cover/written.js';
 import type { Screen } from '../screen.js';
 
-/** A question in the language of the screen. */
+/** The text of a poll in the UI's language. */
 export type QuestionWords = {
-  /** What has led to it; empty for one's own. */
+  /** An introduction that describes the situation. Empty for a custom poll. */
   readonly before: string;
   readonly ask: string;
   readonly hint: string;
@@ -16,7 +16,7 @@ export type QuestionWords = {
   }[];
 };
 
-/** Words and names may be marked in the sentences: see `Sentence`. */
+/** Returns the localised text of a poll. Commands and names in it may carry markup for `Sentence`. */
 export function wordsOfQuestion(
   screen: Screen,
   { topic, about, choices }: Pick<QuestionInput, 'topic' | 'about' | 'choices'>,
@@ -43,7 +43,7 @@ export function wordsOfQuestion(
   };
 }
 
-/** Why the answer came true; empty where nobody can say. */
+/** Returns the explanation of a poll's correct answer, or an empty string if there is none. */
 export function reasonOf(screen: Screen, question: QuestionInfo): string {
   const { topic, choices, right } = question;
   const choice = choices[right ?? -1];
@@ -53,7 +53,10 @@ export function reasonOf(screen: Screen, question: QuestionInfo): string {
   return topicOf(topic)?.why({ choice, text, words, lacking: lackingOf(screen, question, choice) }) ?? '';
 }
 
-/** Of those who lacked a word that `came` had: whom this tab had chosen, or else who had the least patience left. */
+/**
+ * Picks a running node that lacked an entry that the winning node had. It prefers the node that this tab
+ * chose, and otherwise the one with the shortest election timeout.
+ */
 function lackingOf(
   screen: Screen,
   { facts, own, choices }: QuestionInfo,
@@ -67,13 +70,16 @@ function lackingOf(
   return { node: isolated(screen.nameOf(found.node)), word: isolated(written(found.lacks ?? '')) };
 }
 
-/** It comes from others: `constructor` is no topic. */
+/**
+ * Looks up a topic's texts. The topic comes from another tab, so inherited keys such as `constructor` must
+ * not match.
+ */
 function topicOf(topic: string): TopicWords | undefined {
   const { topics } = runStrings.value.questions;
   return Object.hasOwn(topics, topic) ? topics[topic] : undefined;
 }
 
-/** A, B, C… */
+/** Returns the letter of the choice at an index: A for 0, B for 1, and so on. */
 export function letterOf(place: number): string {
   return String.fromCharCode(65 + place);
 }

@@ -5,14 +5,14 @@ import { quorumOf } from '../quorum.js';
 import type { Screen } from '../screen.js';
 import { knownLies } from './known-lies.js';
 
-/** What a question to the class needs to know of the run that this tab looks at, as it is now; reads signals. */
+/** Collects the live state of the displayed run that polls depend on. Reads signals. */
 export function sceneOf(screen: Screen): Scene {
   const view = screen.store.now.value;
   const nowMs = screen.store.labNowMs();
   const patience = new Map<NodeId, number>();
   for (const [id, node] of view.nodes) {
     const timer = nextTimer(node, screen.profile.arcTimer);
-    // Elsewhere a timer says nothing of who comes next.
+    // Only in log-based protocols do the timers predict the next leader.
     if (timer !== null && screen.kind === 'log') patience.set(id, Math.max(0, timer.dueMs - nowMs));
   }
   const underWay = new Set([...view.flights.values()].map(({ from }) => from));

@@ -8,13 +8,13 @@ import { sayAnswer, sayAsked, sayChoices, sayKnown, sayRule, sayWhy } from './sa
 type Props = {
   readonly stop: Stop;
   readonly isFirst: boolean;
-  /** What somebody has answered; null: nothing yet. */
+  /** The learner's answer, or null if there is none yet. */
   readonly given: Stop['answer'] | null;
   readonly give: (answer: Stop['answer']) => void;
   readonly goOn: () => void;
 };
 
-/** A message has come: what it wants, what the node knows, and what it can answer. */
+/** One step of the quiz: an incoming message, the node's current state and the possible responses. */
 export function AtStop({ stop, isFirst, given, give, goOn }: Props) {
   const text = runStrings.value.beNode;
   const own = text[stop.protocol];

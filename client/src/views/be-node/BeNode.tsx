@@ -6,24 +6,24 @@ import { Tabs } from '../parts/Tabs.js';
 import { LanguageAndTheme } from '../parts/TopBar.js';
 import { Run } from './Run.js';
 
-/** The run that somebody is a node in, and the answers that were given so far. */
+/** The protocol and seed of a quiz, with the answers given so far. */
 export type NodeRun = {
   readonly protocol: NodeProtocol;
   readonly seed: number;
   readonly given: readonly Stop['answer'][];
 };
 
-/** Where runs come from that stop at somebody's node. */
+/** Supplies the quiz page with its initial state and with the steps of each quiz. */
 export type NodeRuns = {
   readonly first: NodeRun;
   play(run: NodeRun): Promise<readonly Stop[]>;
-  /** The page's address names this run from now on. */
+  /** Stores the quiz state in the page's URL. */
   showAddress(run: NodeRun): void;
 };
 
 const protocols: readonly NodeProtocol[] = ['raft', 'paxos'];
 
-/** A whole page: messages reach a node, and somebody answers in its place. */
+/** The quiz page, on which the learner responds to protocol messages in a node's place. */
 export function BeNode({ first, play, showAddress }: NodeRuns) {
   const text = runStrings.value.beNode;
   const [run, setRun] = useState(first);

@@ -6,7 +6,10 @@ import { nameOf } from './say.js';
 
 const columnsMax = 5;
 
-/** Your log above what the message tells of its sender's, entry below entry. */
+/**
+ * A table that aligns the learner's log, index by index, with the part of the sender's log that the message
+ * describes.
+ */
 export function LogTable({ stop: { known, asked } }: { readonly stop: RaftStop }) {
   const { you, raft: text } = runStrings.value.beNode;
   const { last, entries, wants } = asked;

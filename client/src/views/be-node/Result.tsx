@@ -11,7 +11,7 @@ type Props = {
   readonly children: ComponentChildren;
 };
 
-/** How many were right, and which rules to read again. */
+/** Shows the quiz score and the protocol rules to revise for each wrong answer. */
 export function Result({ stops, answers, children }: Props) {
   const text = runStrings.value.beNode;
   const wrong = stops.filter(({ answer }, i) => answers[i] !== answer);

@@ -7,13 +7,13 @@ import { Result } from './Result.js';
 
 type Props = {
   readonly play: (show: (stops: readonly Stop[]) => void) => void;
-  /** What was answered so far, stop by stop. */
+  /** The answers given so far, one per step. */
   readonly answers: readonly Stop['answer'][];
   readonly give: (answer: Stop['answer']) => void;
   readonly playNext: () => void;
 };
 
-/** From one stop to the next, and what it came to. */
+/** Leads the learner through the steps of a quiz and then shows the result. */
 export function Run({ play, answers, give, playNext }: Props) {
   const text = runStrings.value.beNode;
   const [stops, setStops] = useState<readonly Stop[]>([]);

@@ -6,7 +6,7 @@ import { restoreLanguage } from '../../strings/index.js';
 import { applyTheme, theme } from '../theme.js';
 import { BeNode, type NodeRuns } from './BeNode.js';
 
-/** Lets somebody be a node, in an element of the page. */
+/** Renders the quiz into an element. */
 export function mountNode(runs: NodeRuns, element: Element): void {
   applyTheme(theme.peek());
   import('../fonts.js').catch((cause: unknown) => console.warn('The fonts could not be loaded:', cause));

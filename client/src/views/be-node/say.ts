@@ -2,16 +2,16 @@ import type { Stop } from '../../be-node/index.js';
 import { isolated, runStrings } from '../../strings/index.js';
 import { protocolName } from '../parts/protocol-names.js';
 
-/** Nodes by their ids, but for the one that somebody is. */
+/** The display names of the other nodes, keyed by id. The learner's own node has none. */
 const names: { readonly [node: string]: string } = { n2: 'Ada', n3: 'Jun', n4: 'Minji', n5: 'Lea' };
 
-/** What a node is called in a sentence. */
+/** Returns a node's name for use in a sentence. */
 export function nameOf(node: string): string {
   const name = names[node];
   return name === undefined ? runStrings.value.beNode.yourself : isolated(name);
 }
 
-/** What the message wants, in a sentence. */
+/** Returns a sentence that describes the incoming message. */
 export function sayAsked(stop: Stop): string {
   const { raft, paxos } = runStrings.value.beNode;
   if (stop.rule === 'propose') return paxos.whichWord(stop.wanted, stop.number);
@@ -27,7 +27,7 @@ export function sayAsked(stop: Stop): string {
   return words.length === 0 ? raft.leads(who, term) : raft.sends(who, term, words.join(', '));
 }
 
-/** What your node has promised, or voted for. */
+/** Returns a sentence that describes what the learner's node has promised, accepted or voted for. */
 export function sayKnown(stop: Stop): string {
   const { raft, paxos } = runStrings.value.beNode;
   if (stop.rule === 'propose')
@@ -43,7 +43,7 @@ export function sayKnown(stop: Stop): string {
   return votedFor === null ? raft.notVoted(term) : raft.voted(term, nameOf(votedFor));
 }
 
-/** What can be answered, each with its text. */
+/** Returns the label of each possible answer. */
 export function sayChoices(stop: Stop): { readonly [answer: string]: string } {
   const { accept, refuse, raft, paxos } = runStrings.value.beNode;
   if (stop.rule === 'propose') {
@@ -56,14 +56,14 @@ export function sayChoices(stop: Stop): { readonly [answer: string]: string } {
   return { yes: accept, no: refuse };
 }
 
-/** What the protocol has answered, to somebody who has answered the same, or not. */
+/** Returns feedback that states the protocol's answer and whether the learner matched it. */
 export function sayAnswer(stop: Stop, isRight: boolean): string {
   const said = runStrings.value.beNode[isRight ? 'right' : 'wrong'];
   const name = protocolName(stop.protocol);
   return stop.rule === 'propose' ? said.word(name, stop.answer) : said[stop.answer](name);
 }
 
-/** Why the protocol has answered as it did. */
+/** Returns the explanation of the protocol's answer. */
 export function sayWhy(stop: Stop): string {
   const { raft, paxos } = runStrings.value.beNode;
   if (stop.rule === 'propose') return paxos.highestWord(stop.answer);
@@ -74,7 +74,7 @@ export function sayWhy(stop: Stop): string {
     : raft.because[scene](who, nameOf(known.votedFor ?? ''));
 }
 
-/** The rule by which it did, and where to read of it. */
+/** Returns the protocol rule that determined the answer, with its reference in the paper. */
 export function sayRule({ protocol, rule }: Stop): string {
   const { raft, paxos } = runStrings.value.beNode;
   return protocol === 'paxos' ? paxos.rules[rule] : raft.rules[rule];

@@ -7,7 +7,10 @@ import { OtherWays } from './OtherWays.js';
 import { nameOf } from './say-done.js';
 import type { Standing } from './standing.js';
 
-/** The ways that a class of one's own has gone, once there are two, how to begin another, and how far the address leads. */
+/**
+ * The playground's branch controls: buttons that create a branch, a tab for each branch once there are two,
+ * and a warning if the run no longer fits in the URL.
+ */
 export function Branches({ standing }: { readonly standing: Standing | null }) {
   const screen = useScreen();
   const text = runStrings.value.branches;

@@ -11,8 +11,8 @@ import { messageAt, settle } from './pressed-message.js';
 type InPicture = MouseEvent & { readonly currentTarget: HTMLElement };
 
 /**
- * Lets somebody press the messages in a picture of this size, while a class of one's own stands still. Who has no pointer finds the same messages in
- * their receiver's panel.
+ * Lets the user click an in-flight message in the cluster diagram while the playground is paused. Keyboard
+ * users find the same messages in the receiver's inspector panel.
  */
 export function usePressedMessage(isStill: boolean, size: Size) {
   const { app, store } = useScreen();
@@ -21,7 +21,7 @@ export function usePressedMessage(isStill: boolean, size: Size) {
   const drawn = useRef<readonly Drawn[]>([]);
   const [pressed, setPressed] = useState<Drawn | null>(null);
   const close = (): void => setPressed(null);
-  // Its mark is elsewhere then.
+  // Close the menu when the time or size changes, because the message's marker moves.
   useEffect(close, [mayPress, store.past.shown.value?.labMs, size.width, size.height]);
   const under = ({ target, currentTarget, clientX, clientY }: InPicture): Drawn | null => {
     if (!mayPress) return null;
@@ -51,12 +51,12 @@ function isIn(target: EventTarget | null, selector: string): boolean {
 
 type Props = {
   readonly message: Drawn;
-  /** Of the picture: the choice stands in the half in which the message does not. */
+  /** The height of the diagram. The menu appears in the half that does not contain the message. */
   readonly height: number;
   readonly close: () => void;
 };
 
-/** What can become of a message that somebody has pressed in the picture. */
+/** A menu that offers to drop or deliver the clicked message. */
 function MessageChoice({ message, height, close }: Props) {
   const screen = useScreen();
   const text = runStrings.value.branches.message;

@@ -4,18 +4,18 @@ import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 import { sayDone } from './say-done.js';
 
-/** So many can be left out: the newest. */
+/** Number of recent actions that the user can choose to omit. */
 const doneMax = 12;
 
 /**
- * The ways to have a class of one's own go otherwise: without what was done, or from the moment of its past that is shown. All keep their places,
- * or the second half of a double press would hit another.
+ * The buttons that create a playground branch: undo, omit an action, or continue from the displayed time.
+ * They are disabled rather than hidden, so that a double click cannot hit a button that has moved.
  */
 export function OtherWays({ lab }: { readonly lab: FreeLab }) {
   const screen = useScreen();
   const text = runStrings.value.branches;
   const past = screen.store.past.shown.value;
-  // It changes with all that is done.
+  // Subscribe to `branches`, which changes with every action.
   void lab.branches.value;
   const done = lab.done();
   const last = done.at(-1);

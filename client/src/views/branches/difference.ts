@@ -1,24 +1,29 @@
-/** One thing that has happened on a way. */
+/** One event in the history of a branch. */
 export type Step = {
-  /** Null: it is one of a row, and its words are known no more. */
+  /** The event's text. Null for one of several merged commands whose text is no longer known. */
   readonly said: string | null;
-  /** Of its moment, on the line of moments. */
+  /** The event's position on the branch's timeline. */
   readonly place: number;
   readonly labMs: number;
 };
 
-/** All that has happened on a way, and how far it has come. */
+/** The events of a branch and the cluster time that it has reached. */
 export type Way = { readonly steps: readonly Step[]; readonly nowMs: number };
 
-/** Where a way has come to something else than another; `place` is on its own line of moments. */
+/** The first difference between two branches. `position` is on the timeline of the branch called `here`. */
 export type Difference = { readonly place: number } & (
   | { readonly kind: 'other'; readonly here: Step; readonly there: Step }
-  /** `beyond`: the other was left before that time, and might have come to the same. */
+  /**
+   * `beyond` means that the other branch has not run this far, so the same event might still happen there.
+   */
   | { readonly kind: 'only-here' | 'beyond'; readonly here: Step }
   | { readonly kind: 'only-there'; readonly there: Step }
 );
 
-/** The first thing that has happened on one way and not on the other; null: none, as far as `here` has come. */
+/**
+ * Returns the first event that differs between two branches, or null if they agree up to the current time of
+ * `here`.
+ */
 export function firstDifference(here: Way, there: Way): Difference | null {
   const other = here.steps.findIndex((step, i) => !isAlike(step, there.steps[i]));
   const at = other < 0 ? here.steps.length : other;

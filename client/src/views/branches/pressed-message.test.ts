@@ -11,7 +11,7 @@ function drawn(x: number, sentMs: number): Drawn {
   };
 }
 
-test('a finger that comes near a message means it, unless it is on a node; of two in one place the older', () => {
+test('picks the nearest message, with a smaller radius on a node, and the older of two overlapping messages', () => {
   const all = [drawn(0, 2), drawn(0, 1), drawn(30, 3)];
   const pressed = (x: number, isOnNode: boolean) => messageAt(all, { x, y: 0 }, isOnNode)?.flight.sentMs;
   expect([-20, 20, 60].map((x) => pressed(x, false))).toEqual([1, 3, undefined]);

@@ -3,20 +3,22 @@ import type { Point } from '../model/geometry.js';
 import type { Screen } from '../screen.js';
 import { screenOf } from '../screens.js';
 
-/** Half a fingertip. */
+/** The hit radius around a message, about half a fingertip. */
 const reachPx = 24;
-/** On a node only the mark itself counts: the node is pressed there, too. */
+/** The smaller hit radius for a message that overlaps a node, because the node is clickable too. */
 const markPx = 10;
 
-/** The message that a press at this point means: the nearest; null where none is near. */
+/** Returns the nearest message within the hit radius of a point, or null if there is none. */
 export function messageAt(drawn: readonly Drawn[], point: Point, isOnNode: boolean): Drawn | null {
   const away = ({ at }: Drawn): number => Math.hypot(at.x - point.x, at.y - point.y);
   const near = drawn.filter((each) => away(each) <= (isOnNode ? markPx : reachPx));
-  // Of those that lie on each other, the oldest has to come first.
+  // Among overlapping messages pick the oldest, because it must be delivered first.
   return near.sort((a, b) => away(a) - away(b) || a.flight.sentMs - b.flight.sentMs)[0] ?? null;
 }
 
-/** Loses a message, or delivers it. Where the past is shown, that begins a branch there. */
+/**
+ * Drops or delivers an in-flight message. If an earlier time is displayed, it first creates a branch there.
+ */
 export async function settle(screen: Screen, { flight }: Drawn, how: 'lose' | 'deliver'): Promise<void> {
   const { lab } = screen.app;
   if (lab?.exercise !== null) return;

@@ -7,7 +7,7 @@ import type { Screen } from '../screen.js';
 
 const wordsMax = 24;
 
-/** A way is named after what was changed in it. */
+/** Returns a branch's label, which describes the action that it added or omitted. */
 export function nameOf(screen: Screen, { change, from }: Branch): string {
   const text = runStrings.value.branches;
   if (from === null) return text.first;
@@ -16,7 +16,7 @@ export function nameOf(screen: Screen, { change, from }: Branch): string {
   return change.isLeftOut ? text.leftOut(said) : said;
 }
 
-/** What somebody has done, in a few words. */
+/** Returns a short description of a user's action in the playground. */
 export function sayDone(screen: Screen, { action, given: [first, second] }: Done): string {
   const text = runStrings.value.branches.done;
   const name = (id: unknown): string => screen.nameOf(typeof id === 'string' ? id : (screen.self?.id ?? ''));
@@ -27,7 +27,7 @@ export function sayDone(screen: Screen, { action, given: [first, second] }: Done
     case 'transferLeadership':
       return text.leads(name(first));
     case 'lies.add':
-      // The node may have been drawn in secret, for the learner to find.
+      // Do not name the node, because it may have been chosen secretly for the learner to find.
       return text.lies;
     case 'calm':
       return text.calm;
@@ -57,7 +57,7 @@ function sayStep(screen: Screen, step: unknown): string | null {
   if (fieldOf(step, 'fire') !== undefined) return text.fire(node);
   const how = (['deliver', 'lose'] as const).find((each) => fieldOf(step, each) !== undefined);
   if (how === undefined) return null;
-  // The id of a message begins with its sender's.
+  // A message id starts with the id of its sender.
   const [from = ''] = String(fieldOf(step, how)).split(':');
   const kind = fieldOf(step, 'kind');
   const message =
@@ -83,7 +83,7 @@ function sayWords(given: unknown): string | null {
     : null;
 }
 
-/** An address may hold anything. */
+/** Reads a field from an untrusted value. Actions are decoded from the URL, which can contain anything. */
 function fieldOf(given: unknown, field: string): unknown {
   return typeof given === 'object' && given !== null ? Reflect.get(given, field) : undefined;
 }

@@ -8,10 +8,13 @@ import { momentText } from '../stage/Moments.js';
 import { type Difference, firstDifference, type Step, type Way } from './difference.js';
 import { nameOf } from './say-done.js';
 
-/** How a branch stands against the way that it has left. `place`: of the first difference on the line of moments; null for none. */
+/**
+ * How a branch differs from its parent. `position` is the timeline position of the first difference, or null
+ * if there is none.
+ */
 export type Standing = { readonly said: string; readonly place: number | null };
 
-/** That of the branch that is shown; null where nothing was changed in it. */
+/** Compares the displayed branch with its parent. Returns null if the branch has no changes yet. */
 export function standingOf(screen: Screen): Standing | null {
   const { lab } = screen.app;
   const branches = lab?.exercise === null ? lab.branches.value : [];
@@ -24,7 +27,7 @@ export function standingOf(screen: Screen): Standing | null {
   const [here, there] = [shown.app.status.value, left.app.status.value];
   if (here.run !== there.run || here.protocol !== there.protocol)
     return { said: text.otherRun(name), place: null };
-  // Its screens take a frame to hear what has happened.
+  // The parent's view state needs one frame to catch up with its trace.
   if (screenOf(left.app).store.now.value.run !== there.run) return null;
   const difference = firstDifference(wayOf(shown.app), wayOf(left.app));
   if (difference === null) return { said: text.same(name), place: null };
@@ -49,7 +52,8 @@ function say(difference: Difference): string {
 function wayOf(app: BranchApp): Way {
   const screen = screenOf(app);
   const { story, clock } = screen.store.now.value;
-  // The page's clock goes on while a slow machine or a hidden tab holds the class up: two ways agree on the class's clock alone.
+  // Compare branches in simulation time, because the page's clock keeps running while a slow machine or
+  // hidden tab delays the simulation.
   const paces = clock.segments.map(({ localMs, rate }) => ({ fromMs: app.momentAt(localMs), rate }));
   const labMsAt = (wallMs: number): number => {
     const untilMs = app.momentAt(wallMs);
@@ -66,7 +70,10 @@ function wayOf(app: BranchApp): Way {
   return { steps, nowMs: labMsAt(Number.POSITIVE_INFINITY) };
 }
 
-/** Words in a row are one moment, and any of them may be the first that differs. */
+/**
+ * Expands a merged timeline event into one description per command, because any of them may be the first
+ * difference.
+ */
 function partsOf(screen: Screen, story: Story, moment: Moment): readonly (string | null)[] {
   const text = runStrings.value.branches.against;
   const row = (count: number, last: readonly string[]) => [

@@ -1,7 +1,7 @@
 import { checkStrings, strings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 
-/** For whoever has typed the check's address: take part in one, or open one. */
+/** The start page of the network check, which offers to join a check by code or to host a new one. */
 export function Doors() {
   const { title, what, doors } = checkStrings.value;
   const { codeHint } = strings.value.front;

@@ -8,7 +8,10 @@ import { Answer, WithCode } from './parts.js';
 import { Sheet } from './Sheet.js';
 import { typed } from './say.js';
 
-/** The teacher's side: the code to scan, what all phones have found, and what to do. On paper it is the sheet for the network people. */
+/**
+ * The teacher's page of the network check: a QR code, every phone's results, and advice. Printing it produces
+ * a report for network administrators.
+ */
 export function HostPage({ check }: { readonly check: HostCheck }) {
   const text = checkStrings.value.host;
   const opened = check.opened.value;

@@ -4,12 +4,12 @@ import { Button } from '../parts/Button.js';
 import { Answer, Glyph } from './parts.js';
 import { sayOutcome } from './say.js';
 
-/** What this phone has found, and what to do. */
+/** Shows one phone's network check results, with advice. */
 export function PhonePage({ check }: { readonly check: PhoneCheck }) {
   const { phone: text, names, troubles } = checkStrings.value;
   const found = check.found.value;
   const verdict = verdictOf(found);
-  // What was found stays true when the teacher closes the check.
+  // A finished result stays valid after the teacher closes the check, so ignore later errors.
   const trouble = verdict === null ? check.trouble.value : null;
   const [headline, advice] =
     verdict !== null

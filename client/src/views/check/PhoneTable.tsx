@@ -4,10 +4,10 @@ import { browserText } from '../parts/tab-words.js';
 import { Glyph } from './parts.js';
 import { sayOutcome } from './say.js';
 
-/** Whoever is listed has loaded the page. */
+/** The table's columns. The page check is omitted, because every listed phone has loaded the page. */
 const columns = checks.filter((check) => check !== 'page');
 
-/** All phones, those that can't take part first. */
+/** A table of every phone's network check results, with the phones that cannot take part first. */
 export function PhoneTable({ phones }: { readonly phones: readonly Phone[] }) {
   const { host: text, names } = checkStrings.value;
   const isOut = (phone: Phone): number => Number(verdictOf(phone.found)?.way === 'out');

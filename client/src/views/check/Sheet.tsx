@@ -3,7 +3,10 @@ import { checkStrings, when } from '../../strings/index.js';
 
 type Props = { readonly opened: Opened; readonly all: readonly SoFar[] };
 
-/** One page for the school's network people, seen only in print. It counts phones and lists none, so it is as long for a hundred as for one. */
+/**
+ * A one-page report for the school's network administrators, visible only in print. It shows counts instead
+ * of listing phones, so its length is constant.
+ */
 export function Sheet({ opened, all }: Props) {
   const text = checkStrings.value.sheet;
   const checked = all.filter((found) => verdictOf(found) !== null);

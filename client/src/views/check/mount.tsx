@@ -15,7 +15,7 @@ export type CheckPage =
   | { readonly page: 'host'; readonly check: HostCheck }
   | { readonly page: 'phone'; readonly check: PhoneCheck };
 
-/** Shows the check before class in an element of the page. */
+/** Renders the network check into an element. */
 export function mountCheck(shown: CheckPage, element: Element): void {
   applyTheme(theme.peek());
   import('../fonts.js').catch((cause: unknown) => console.warn('The fonts could not be loaded:', cause));

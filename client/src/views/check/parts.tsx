@@ -8,7 +8,7 @@ const glyphs: { readonly [mark in Mark]: string } = {
   trying: 'M3 8h.1M8 8h.1M13 8h.1',
 };
 
-/** The sign of an outcome. Words stand beside it. */
+/** The icon for a check's outcome. It is decorative, because a text label accompanies it. */
 export function Glyph({ mark, isFault }: { readonly mark: Mark; readonly isFault: boolean }) {
   return (
     <svg class={`check-glyph ${isFault ? 'fault' : mark}`} viewBox="0 0 16 16" aria-hidden="true">
@@ -17,12 +17,12 @@ export function Glyph({ mark, isFault }: { readonly mark: Mark; readonly isFault
   );
 }
 
-/** A text in which what stands in backticks is set as code. */
+/** Renders a text, formatting the parts between backticks as code. */
 export function WithCode({ text }: { readonly text: string }) {
   return <>{text.split('`').map((part, at) => (at % 2 === 0 ? part : <code key={at}>{part}</code>))}</>;
 }
 
-/** The one thought of a screen, and what to do about it. */
+/** The headline of a network check result, followed by advice. */
 export function Answer(props: {
   readonly headline: string;
   readonly advice: string;

@@ -7,13 +7,16 @@ const units = [
   ['minute', 60_000],
 ] as const;
 
-/** A length of time in its largest unit: `7 min`. What falls just short of one counts, as the least difference is what is known. */
+/**
+ * Formats a duration in its largest unit, such as `7 min`. A value just below a unit rounds up to it, because
+ * the measured clock offset is a lower bound.
+ */
 function span(ms: number): string {
   const [unit, unitMs] = units.find(([, each]) => ms >= 0.95 * each) ?? ['second', 1_000];
   return new Intl.NumberFormat(language.value, { style: 'unit', unit }).format(Math.round(ms / unitMs));
 }
 
-/** What a check has come to, in a word and in a line. */
+/** Returns the outcome of one check as a short label and a full sentence. */
 export function sayOutcome(check: Check, found: SoFar): readonly [word: string, line: string] {
   const text = checkStrings.value;
   const { outcomes } = text;
@@ -37,7 +40,7 @@ export function sayOutcome(check: Check, found: SoFar): readonly [word: string, 
   }
 }
 
-/** An address as people type it. Browsers add `http://` by themselves, and nothing else. */
+/** Formats a URL for typing by hand. It omits `http://`, the only scheme that browsers add automatically. */
 export function typed({ href }: URL): string {
   return href.replace(/^http:\/\//, '').replace(/\/$/, '');
 }

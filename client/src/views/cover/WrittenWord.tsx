@@ -5,19 +5,22 @@ import { written } from './written.js';
 
 type Props = {
   readonly text: string;
-  /** The same in the room that there is. */
+  /** A shortened form of the text that fits the available space. */
   readonly short?: string;
-  /** It stands before this already: keys need not stop here. */
+  /** True if the same text appears earlier on the page, so that keyboard navigation skips this copy. */
   readonly isAgain?: boolean;
 };
 
-/** A word as somebody wrote it. Host and co-hosts press it to hide it on every screen, and press what covers it to show it again. */
+/**
+ * Displays text that a user wrote. A host or co-host can click it to redact it on every screen, and click
+ * again to restore it.
+ */
 export function WrittenWord({ text, short = text, isAgain = false }: Props) {
   const screen = useScreen();
   const covered = written(text);
   const isHidden = covered !== text;
   const shown = isHidden ? covered : short;
-  // Who practises alone has written all of it.
+  // The playground's only user wrote all the text, so there is nothing to moderate.
   if (!screen.mayManage || screen.isWall || screen.app.lab !== null) return <>{shown}</>;
   const { hide, show } = runStrings.value.say;
   const { quorate, room } = screen.app;
@@ -33,7 +36,7 @@ export function WrittenWord({ text, short = text, isAgain = false }: Props) {
       title={`${covered} · ${isHidden ? show : hide}`}
       tabIndex={isAgain ? -1 : 0}
       onClick={() => screen.act(press)}
-      // Keys reach words that have no room in their line, too: it shows them as long as they are there.
+      // Keyboard focus can scroll a clipped item into view, so scroll back when the focus leaves.
       onBlur={({ currentTarget }) => currentTarget.closest('ol, ul')?.scrollTo(0, 0)}
     >
       {shown}

@@ -11,17 +11,17 @@ test.each([
   ['piz…', '***'],
   ['pizzas, p…', 'pizzas, p…'],
   ['Pause…', 'Pause…'],
-])('where “pizza” is hidden, “%s” reads “%s”', (text, shown) => {
+])('with “pizza” hidden, redacts “%s” to “%s”', (text, shown) => {
   expect(coverOf(['pizza'])(text)).toBe(shown);
 });
 
-test('two hidden words stay two, and one that has the other in it is covered whole', () => {
+test('gives two hidden words different placeholders and redacts the longer one in full', () => {
   const cover = coverOf(['tea', 'green tea']);
   expect(cover('tea, green tea')).toBe('***, ***²');
 });
 
 test.each([previewMax, decidedLengthMax])(
-  'of a word that reached the host cut, after %i characters, all is covered',
+  'redacts the full text when the hidden word was truncated to %i characters',
   (most) => {
     const long = 'what a long story '.repeat(5);
     const told = shortened(long, most);
@@ -29,19 +29,19 @@ test.each([previewMax, decidedLengthMax])(
   },
 );
 
-test('a word that somebody ended by dots was not cut: whatever else begins like it stays', () => {
+test('does not treat a word that the user ended with dots as a truncated prefix', () => {
   for (const word of ['no...', 'no…'])
     expect(['Nobody leads.', 'no', 'No... '].map(coverOf([word]))).toEqual(['Nobody leads.', 'no', '*** ']);
 });
 
-test('nothing invisible parts a word, neither in what is hidden nor in what is shown', () => {
+test('ignores invisible characters in both the hidden word and the displayed text', () => {
   expect(coverOf(['a\n\nthe'])('put /lunch a\n\nthe')).toBe('put /lunch ***');
   expect(coverOf(['a\n\nthe'])('Nobody leads the class')).toBe('Nobody leads the class');
   expect(coverOf(['pizza'])('Ada’s piz\u2069z\u200Ba')).toBe('Ada’s ***');
   expect(coverOf(['piz\u2069za'])('Ada’s pizza')).toBe('Ada’s ***');
 });
 
-test('a number goes by its name, as it was written and as a class says it', () => {
+test('redacts a numeric value both as `count = 18` and in its put command', () => {
   const cover = coverOf(['count = 18']);
   expect(['count = 18', 'put /class/count 18', '18 are here'].map(cover)).toEqual([
     '***',
@@ -51,7 +51,7 @@ test('a number goes by its name, as it was written and as a class says it', () =
 });
 
 test.each(['.*x', '(x', '[a-', '\\w', 'a|b', 'x…', '😀', 'a'.repeat(64), '({x'.repeat(21)])(
-  'a hidden word is no pattern: “%s”',
+  'matches the hidden word “%s” literally instead of as a regular expression',
   (word) => {
     const cover = coverOf([word]);
     expect(cover('Nobody leads')).toBe('Nobody leads');

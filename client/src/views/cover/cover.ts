@@ -1,26 +1,35 @@
 import { decidedLengthMax, previewMax } from '@quorate/shared/trace';
 
-/** Whatever stands in a text in the place of a word that is hidden, by which hidden word it is: two of them stay two. */
+/**
+ * Returns the placeholder for the hidden word at an index. Each word gets a different one, so that two values
+ * stay distinguishable.
+ */
 function coverAt(place: number): string {
   const number = place === 0 ? '' : String(place + 1);
   return `***${number.replace(/\d/g, (digit) => '⁰¹²³⁴⁵⁶⁷⁸⁹'.charAt(Number(digit)))}`;
 }
 
-/** Letters of scripts that put no particle behind a word, and digits: a word does not end before them. */
+/**
+ * The characters that continue a word: digits and cased letters. Hangul is excluded, because Korean attaches
+ * particles directly to words.
+ */
 const goesOn = '[\\p{Lu}\\p{Ll}\\p{N}]';
-/** Stands where a text was cut; three full stops once it is normalised. */
+/** Marks the end of a truncated text. Normalisation turns it into three full stops. */
 const cut = '…';
-/** Where nodes cut what they tell, in characters. */
+/** The lengths, in characters, at which nodes truncate text in their traces. */
 const cutAt = [previewMax, decidedLengthMax];
 
-/** Makes of a text what may be shown of it. */
+/** A function that replaces the hidden words in a text with placeholders. */
 export type Cover = (text: string) => string;
 
-/** Covers these words wherever they stand: in any case, and where they were cut, too. */
+/**
+ * Returns a function that redacts the given words. Matching ignores case and also finds words that were
+ * truncated.
+ */
 export function coverOf(words: readonly string[]): Cover {
   const covers = words
     .map((word, place) => ({ pattern: patternOf(word), by: coverAt(place) }))
-    // One word may be part of another.
+    // Replace longer words first, because one hidden word may contain another.
     .sort((a, b) => b.pattern.source.length - a.pattern.source.length);
   return (text) => {
     const plain = plainOf(text);
@@ -29,20 +38,25 @@ export function coverOf(words: readonly string[]): Cover {
   };
 }
 
-/** One way to write what people read as the same: nothing that is invisible parts a word. */
+/** Normalises a text and removes invisible characters, so that they cannot be used to evade redaction. */
 function plainOf(text: string): string {
   return text.normalize('NFKC').replace(/(?!\s)[\p{Cc}\p{Cf}]/gu, '');
 }
 
-/** A cut that would have parted a character in two is one earlier. */
+/**
+ * Returns whether a node truncated this word. Truncation stops one character early to avoid splitting a
+ * surrogate pair.
+ */
 function isCutOff(word: string): boolean {
   return word.endsWith(cut) && cutAt.some((most) => word.length === most || word.length === most - 1);
 }
 
-/** Finds a word in normalised texts, or its beginning where they were cut. */
+/**
+ * Returns a pattern that matches the word in normalised text, or its prefix at the end of a truncated text.
+ */
 function patternOf(word: string): RegExp {
   const isCut = isCutOff(word);
-  // A class says `count = 7` of `put /count 7`.
+  // The UI displays `put /count 7` as `count = 7`, so treat `=` as whitespace.
   const spaced = plainOf(isCut ? word.slice(0, -cut.length) : word).replace(/[\s=]+/g, ' ');
   const letters = [...spaced.trim()].map((letter) =>
     letter === ' ' ? '[\\s=]+' : letter.replace(/[\\^$.*+?()[\]{}|/]/, '\\$&'),

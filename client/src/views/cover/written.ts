@@ -5,26 +5,33 @@ import { type Cover, coverOf } from './cover.js';
 
 const asIs: Cover = (text) => text;
 const room = signal<ReadonlySignal<RoomInfo | null> | null>(null);
-/** The same list until the room's document is another: all is drawn anew only then. */
+/**
+ * The room's hidden words. The array keeps its identity until the room document changes, which avoids
+ * needless rendering.
+ */
 const hidden = computed(() => room.value?.value?.hiddenWords);
 const cover = computed(() =>
   hidden.value === undefined || hidden.value.length === 0 ? asIs : coverOf(hidden.value),
 );
 
-/** From now on no screen shows a word that is hidden in this room. */
+/** Makes every screen redact the words that are hidden in the given room. */
 export function coverIn(of: ReadonlySignal<RoomInfo | null>): void {
   room.value = of;
 }
 
 /**
- * What may be shown of a text that somebody wrote. Every screen shows people's words by this, by `quote` or by `WrittenWord`; all else goes on with
- * the real ones. Whatever reads it is drawn anew once another word is hidden.
+ * Redacts hidden words from user-written text for display. Screens must pass all such text through this
+ * function, `quoteUserText` or `UserText`; the protocols keep the original. It reads a signal, so callers
+ * render again when the hidden words change.
  */
 export function written(text: string): string {
   return cover.value(text);
 }
 
-/** The same within a sentence, where the host may press it. Of what is covered in part, nothing more can be hidden. */
+/**
+ * Marks up user-written text for use in a sentence, where the host can click it to hide it. Text that is
+ * already partly redacted is not clickable.
+ */
 export function quote(text: string): string {
   const shown = written(text);
   return shown === text ? quoted(text) : isolated(shown);

@@ -4,10 +4,10 @@ import { profileOf } from '../protocols.js';
 import { isSampled, LandedLines, thinningOf } from './lines.js';
 import type { Axes, TimelineScene } from './timeline.js';
 
-/** How often something was done on any canvas. */
+/** The number of calls to each canvas method, across all contexts. */
 let calls: { [method: string]: number } = {};
 
-/** A context that draws nothing, and counts. */
+/** Returns a canvas context that only counts method calls. */
 function countingContext(): CanvasRenderingContext2D {
   const context: unknown = new Proxy(
     { getTransform: () => ({ a: 1 }) },
@@ -35,7 +35,7 @@ const flight = (id: number, endMs: number): Flight => ({
   ...{ end: 'delivered', reason: null, touched: [], seenMs: 0 },
 });
 
-/** A diagram of 100 px that shows the last second. */
+/** Returns the axes of a 100 px diagram that shows the second before `toMs`. */
 function axesAt(toMs: number): Axes {
   const fromMs = toMs - 1_000;
   const x = new Map([
@@ -45,7 +45,7 @@ function axesAt(toMs: number): Axes {
   return { top: 0, bottom: 100, x, y: (labMs) => (labMs - fromMs) / 10, fromMs, toMs };
 }
 
-test('the line of a landed message is drawn once while it moves up, and all are drawn anew for another look', () => {
+test('draws a completed message’s line once while scrolling, and redraws all lines when the layout changes', () => {
   const lines = new LandedLines();
   const context = countingContext();
   const colours = { reigns: [], faint: '' };
@@ -65,13 +65,13 @@ test('the line of a landed message is drawn once while it moves up, and all are 
   landed = [...landed, flight(3, 1_040)];
   expect([1_050, 1_066].map((toMs) => paint(toMs))).toEqual([1, 0]);
   expect(paint(1_083, { ...scene, nodes: ['b', 'a'] })).toBe(3);
-  // Each frame shows them all.
+  // Each frame still copies the cached lines.
   expect(calls['drawImage']).toBe(6);
-  // Back to a moment that is past.
+  // Jumping back in time also invalidates the cache.
   expect(paint(500, { ...scene, nodes: ['b', 'a'] })).toBe(3);
 });
 
-test('of too many lines the same ones are drawn in every frame', () => {
+test('draws a stable sample of the lines when there are too many', () => {
   expect(thinningOf(400).step).toBe(1);
   const { step } = thinningOf(1_900);
   expect(thinningOf(1_800)).toEqual({ step, clearness: thinningOf(1_900).clearness });

@@ -3,19 +3,22 @@ import { messageTint, shapeOf } from '../protocols.js';
 import { reignColour } from '../theme.js';
 import type { Axes, TimelineScene } from './timeline.js';
 
-/** Lines beyond this many make each other fainter, down to a least clearness. */
+/** Above this number of message lines, the lines fade, down to `minOpacity`. */
 const linesClear = 60;
 const leastClearness = 0.35;
-/** Of more lines than this only every second is drawn, then every fourth. */
+/** Above this number of message lines, only every second one is drawn, then every fourth, and so on. */
 const linesMax = 480;
-/** A pointer that is closer to a line than this means it, px. */
+/** Maximum distance between the pointer and a line that counts as hovering over it, in px. */
 const reachPx = 9;
-/** So far the head of a line reaches beyond its end, px. */
+/** How far an arrowhead extends beyond the end of its line, in px. */
 const headPx = 8;
-/** The strip has room for so many diagrams below each other. Once it is full, a new one is begun. */
+/** The height of the off-screen canvas, in diagram heights. It is cleared and reused when full. */
 const diagramsOnStrip = 3;
 
-/** Which of so many lines are drawn, and how clear. It changes in steps, so that what is drawn can stay as it is. */
+/**
+ * The sampling interval and opacity for message lines. Both change in discrete steps, so that cached lines
+ * usually stay valid.
+ */
 export type Thinning = { readonly step: number; readonly clearness: number };
 
 export function thinningOf(lines: number): Thinning {
@@ -26,18 +29,24 @@ export function thinningOf(lines: number): Thinning {
   };
 }
 
-/** Whether a message is among every `step`th, a power of two. It stays among them. */
+/**
+ * Returns whether a message is in the sample of one in `step` messages, where `step` is a power of two. The
+ * result is the same in every frame.
+ */
 export function isSampled({ id }: Flight, step: number): boolean {
   let hash = 0;
   for (let i = 0; i < id.length; i++) hash = (hash * 31 + id.charCodeAt(i)) | 0;
   return (hash & (step - 1)) === 0;
 }
 
-/** Lines of messages that have landed: they only move up as time goes by. So each is drawn once, on a strip that every frame copies from. */
+/**
+ * Caches the lines of completed messages in the space-time diagram. These lines only scroll upwards, so each
+ * is drawn once on an off-screen canvas that every frame copies from.
+ */
 export class LandedLines {
   readonly #strip = document.createElement('canvas');
   #drawnFor: readonly unknown[] = [];
-  /** Lab time at the strip's upper edge. */
+  /** The cluster time at the top edge of the off-screen canvas. */
   #fromMs = 0;
   #last: Flight | undefined;
 
@@ -73,7 +82,7 @@ export class LandedLines {
       drawn = -1;
       this.#drawnFor = looks;
       this.#fromMs = axes.fromMs;
-      // This clears it, too.
+      // Setting the size also clears the canvas.
       this.#strip.width = Math.round(width * scale);
       this.#strip.height = Math.round(diagramsOnStrip * height * scale);
     }
@@ -85,7 +94,7 @@ export class LandedLines {
         paintLine(strip, flight, stripAxes, scene, thinning.clearness);
     }
     this.#last = landed.at(-1);
-    // From whole pixels to whole pixels: between them the lines would be blurred.
+    // Round to whole pixels, because fractional offsets would blur the lines.
     const [from, to] = [y(axes.fromMs), axes.top].map((at) => Math.round(at * scale)) as [number, number];
     const [across, rows] = [this.#strip.width, Math.round((height + headPx) * scale)];
     context.drawImage(this.#strip, 0, from, across, rows, 0, to / scale, across / scale, rows / scale);
@@ -94,7 +103,10 @@ export class LandedLines {
 
 type Line = { readonly x0: number; readonly y0: number; readonly x1: number; readonly y1: number };
 
-/** The line of a message, as far as it has come; a lost one ends on its way. Null where it is not known when it ends. */
+/**
+ * Returns the part of a message's line up to the displayed time, or null if its end time is unknown. A
+ * dropped message's line stops part of the way.
+ */
 function lineOf({ from, to, sentMs, endMs, end }: Flight, axes: Axes): (Line & { isWhole: boolean }) | null {
   const [x0, x1] = [axes.x.get(from), axes.x.get(to)];
   if (x0 === undefined || x1 === undefined || endMs === null) return null;
@@ -114,7 +126,8 @@ export function paintLine(
   const found = lineOf(flight, axes);
   if (found === null) return;
   const { x0, y0, x1, y1 } = found;
-  // Heartbeats and their answers are most of the lines and the least of the news.
+  // Draw heartbeats and their responses faintly, because they are the most numerous and least informative
+  // lines.
   const { profile } = scene;
   const { kind, entries } = flight.info;
   const isQuiet = entries === 0 && shapeOf(profile, kind) === 'entries';
@@ -165,7 +178,7 @@ export function line(
   context.stroke();
 }
 
-/** The message whose line is under the pointer, or close by; null where none is. */
+/** Returns the message whose line is nearest to the pointer, or null if none is within the hit radius. */
 export function nearest(
   flights: readonly Flight[],
   axes: Axes,

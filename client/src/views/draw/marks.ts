@@ -10,21 +10,27 @@ import { type Palette, reignColour } from '../theme.js';
 import { isSampled } from './lines.js';
 import { paintTag } from './tags.js';
 
-/** A message that takes less than this is shown for as long as this, or nobody would see it. */
+/** Minimum time for which a message is animated, in ms, so that fast messages are still visible. */
 const visibleMs = 260;
-/** How long the end of a lost message stays. */
+/** How long the cross that marks a dropped message stays visible, in ms. */
 const lostMs = 1100;
 const marksMax = 140;
-/** How many marks there are besides of what the protocol stands on, and how clear they are. */
+/**
+ * The marker limit and opacity for messages of auxiliary layers, such as the failure detector under a
+ * protocol.
+ */
 const asideMarksMax = 60;
 const asideClearness = 0.4;
-/** How clear a message is that did not lead to what is shown once more. */
+/** The opacity during a replay of messages that did not lead to the replayed event. */
 const besideClearness = 0.2;
-/** A message whose next event should have come, and has not, is no longer drawn after this. */
+/** A message whose next trace event is overdue is no longer drawn after this many ms. */
 const unheardMs = 2000;
-/** Above this many messages a second the marks are thinned out, and a number says how many there are. */
+/**
+ * Above this many messages per second, the ring draws only a sample of the messages and shows the rate as a
+ * number.
+ */
 export const summariseAbove = 400;
-/** Then only every so many are drawn. */
+/** In dense traffic, one in this many messages is drawn. */
 const thinnedTo = 8;
 
 export type Scene = {
@@ -37,14 +43,17 @@ export type Scene = {
   readonly profile: Profile;
 };
 
-/** A message, and where it is drawn. */
+/** A message and the position at which it was drawn. */
 export type Drawn = { readonly flight: Flight; readonly at: Point };
 
-/** Draws what moves on the cluster's ring: the arcs of the timers, and the messages on their way, with which it answers. */
+/**
+ * Draws the animated parts of the cluster ring: timer arcs and in-flight messages. Returns the messages that
+ * it drew.
+ */
 export function paintMarks(context: CanvasRenderingContext2D, frame: Frame, scene: Scene): readonly Drawn[] {
   paintTimers(context, frame, scene);
   const thinned = frame.view.traffic.perSecond > summariseAbove;
-  // At real time one mark a link and direction says as much as a train of them.
+  // At real-time speed, one marker per link and direction is enough for messages without entries.
   const ways = new Set<string>();
   const tags: Box[] = [];
   const drawn: Drawn[] = [];
@@ -76,7 +85,7 @@ function clearnessOf(flight: Flight, { view, outcome }: Frame, { profile }: Scen
   return isAside(flight.instance) ? asideClearness : 1;
 }
 
-/** Messages that may be visible, the newest first. */
+/** Yields the messages that may be visible in this frame, newest first. */
 function* recent(frame: Frame): Generator<Flight> {
   const { landed, flights, clock } = frame.view;
   const since = frame.nowMs - Math.max(visibleMs, lostMs) - 200;
@@ -90,7 +99,10 @@ function* recent(frame: Frame): Generator<Flight> {
   yield* [...flights.values()].reverse();
 }
 
-/** How far a message is on its way, 0 to 1; above 1 a lost one's end fades; null when there is nothing to see. */
+/**
+ * Returns a message's progress along its link from 0 to 1, or null if it is invisible. Values above 1 mean
+ * that a dropped message is fading out.
+ */
 function shareOf(flight: Flight, frame: Frame): number | null {
   const { clock } = frame.view;
   const seenForMs = frame.nowMs - flight.seenMs;
@@ -110,7 +122,7 @@ function shareOf(flight: Flight, frame: Frame): number | null {
   return sinceMs > lostMs ? null : 1 + Math.max(0, sinceMs) / lostMs;
 }
 
-/** True when a message takes less time than an eye needs. */
+/** Returns whether a message travels too fast to be seen at the current speed. */
 function isQuick(flight: Flight, frame: Frame): boolean {
   return flight.endMs !== null && (flight.endMs - flight.sentMs) / frame.view.clock.pace < visibleMs;
 }
@@ -126,7 +138,7 @@ function paintTimers(context: CanvasRenderingContext2D, frame: Frame, scene: Sce
     const timer = isShown ? nextTimer(node, scene.profile.arcTimer) : null;
     return timer === null ? [] : [{ ...timer, at }];
   });
-  // One measure for all: whose arc is shorter asks sooner.
+  // All arcs share one scale, so that the node with the shortest arc times out first.
   const longestMs = Math.max(1, ...timers.map(({ dueMs, setMs }) => dueMs - setMs));
   for (const { at, dueMs } of timers) {
     const share = (dueMs - frame.labMs) / longestMs;
@@ -143,7 +155,10 @@ function paintTimers(context: CanvasRenderingContext2D, frame: Frame, scene: Sce
   }
 }
 
-/** With the places of the texts drawn so far: the next one must not cover them. */
+/**
+ * The scene plus per-frame state. `tags` holds the boxes of the labels drawn so far, which later labels must
+ * not overlap.
+ */
 type Drawing = Scene & { readonly tags: Box[]; readonly drawn: Drawn[]; readonly clearness: number };
 
 function paintFlight(context: CanvasRenderingContext2D, flight: Flight, share: number, scene: Drawing): void {
@@ -209,7 +224,7 @@ function paintLost(
 type Place = { readonly at: Point; readonly angle: number; readonly size: number };
 type Ink = { readonly colour: string; readonly back: string; readonly on: string };
 
-/** One message's mark. Also drawn in the legend and in the lists of waiting messages. */
+/** Draws the marker of one message. The legend and the lists of queued messages use it too. */
 export function paintMark(
   context: CanvasRenderingContext2D,
   info: Flight['info'],
@@ -235,7 +250,7 @@ export function paintMark(
     context.fillStyle = ink.colour;
     context.fill();
   } else if (isSolid(shape)) {
-    // A kind of its own each, whatever it carries: filled, and upright on every way.
+    // These shapes are always filled and upright, regardless of the message's payload and direction.
     polygon(context, shape, size);
     context.fillStyle = ink.colour;
     context.fill();
@@ -257,9 +272,9 @@ function isSolid(shape: Shape): shape is Solid {
   return Object.hasOwn(corners, shape) || shape === 'circle';
 }
 
-/** Corners in units of a mark's size. */
+/** The vertices of each polygonal shape, in units of the marker's size. */
 const corners: { readonly [S in Exclude<Solid, 'circle'>]: readonly (readonly [number, number])[] } = {
-  // As wide as what it brings above, narrow below.
+  // A trapezium that is wide at the top and narrow at the bottom.
   proposal: [
     [-1.05, -0.8],
     [1.05, -0.8],
@@ -339,7 +354,7 @@ function paintBars(context: CanvasRenderingContext2D, size: number, count: numbe
   context.stroke();
 }
 
-/** An answer is a circle with a tick or a cross; an answer to a request for a vote is a diamond. */
+/** Draws a response as a circle with a tick or a cross, or as a diamond if it answers a vote request. */
 function paintAnswer(
   context: CanvasRenderingContext2D,
   answer: 'yes' | 'no',
@@ -374,7 +389,7 @@ function paintAnswer(
   context.stroke();
 }
 
-/** True when the view has traffic above what can be drawn one by one. */
+/** Returns whether there are too many messages per second to draw each one. */
 export function isDense(view: ViewState): boolean {
   return view.traffic.perSecond > summariseAbove;
 }

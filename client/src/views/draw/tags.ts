@@ -2,18 +2,23 @@ import { type Box, isFreeOf, type Point, type Ring, touch } from '../model/geome
 import { fontFamily } from '../parts/font.js';
 import type { Palette } from '../theme.js';
 
-/** Texts that say why a message was lost; of more, the crosses alone are seen. */
+/**
+ * Maximum number of labels per frame that explain why a message was dropped. Further drops show only a cross.
+ */
 const tagsMax = 4;
 
 type Drawing = {
   readonly ring: Ring;
   readonly colours: Palette;
   readonly fontPx: number;
-  /** Where the texts of this picture stand so far. */
+  /** The boxes of the labels drawn so far in this frame. */
   readonly tags: Box[];
 };
 
-/** A short text on a ground of its own, beside `at` where it covers no disc and no other; else there is only the cross. */
+/**
+ * Draws a short label beside `at`. Draws nothing if the label would overlap a node or another label on both
+ * sides.
+ */
 export function paintTag(
   context: CanvasRenderingContext2D,
   text: string,

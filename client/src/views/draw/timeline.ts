@@ -6,9 +6,15 @@ import type { Frame } from '../store.js';
 import { type Palette, reignColour } from '../theme.js';
 import { isSampled, type LandedLines, line, nearest, paintCross, paintLine, thinningOf } from './lines.js';
 
-/** How long a message stays in sight, in real time; at real time less, or there would be nothing but lines. */
+/**
+ * How long a message stays in the diagram, in real-time ms. At high speeds `maxWindowMs` shortens this, to
+ * keep the lines legible.
+ */
 const windowRealMs = 9000;
-/** So high is a diagram that shows all of it; a lower one shows less time, not lines on top of each other. */
+/**
+ * The height at which the diagram shows the full time window. A shorter diagram shows less time instead of
+ * compressing the lines.
+ */
 const wholeHeightEm = 26;
 const windowMostMs = 1000;
 
@@ -16,19 +22,19 @@ export type TimelineScene = {
   readonly width: number;
   readonly height: number;
   readonly nodes: readonly string[];
-  /** Where lines are kept that change no more. */
+  /** The cache of lines for completed messages. */
   readonly landed: LandedLines;
   readonly nameOf: (node: string) => string;
   readonly colours: Palette;
   readonly fontPx: number;
   readonly nowText: string;
-  /** Where the pointer is, or null. */
+  /** The pointer's position, or null if it is outside the diagram. */
   readonly pointer: { readonly x: number; readonly y: number } | null;
   readonly said: (flight: Flight) => string;
   readonly crashText: string;
   readonly profile: Profile;
   readonly phaseText: (kind: string) => string;
-  /** An event to be marked: where it stands, on the frame's lab clock. */
+  /** An event to highlight, given by its node and cluster time. */
   readonly mark?: { readonly node: string; readonly atMs: number } | null;
 };
 
@@ -41,13 +47,16 @@ export type Axes = {
   readonly toMs: number;
 };
 
-/** Lab time that a diagram of this height (in units of its text) spans at this pace. */
+/** Returns the span of cluster time that the diagram shows at the given speed and height in em. */
 export function windowMs(pace: number, heightEm: number): number {
   const share = Math.min(1, Math.max(0.3, heightEm / wholeHeightEm));
   return Math.max(20, Math.min(windowMostMs, windowRealMs * pace) * share);
 }
 
-/** Draws the space-time diagram: a column a node, time down to now, messages as slanted lines. Answers how many there are. */
+/**
+ * Draws the space-time diagram, with one column per node, time running downwards and messages as slanted
+ * lines. Returns the number of messages in the window.
+ */
 export function paintTimeline(context: CanvasRenderingContext2D, frame: Frame, scene: TimelineScene): number {
   const axes = axesOf(frame, scene);
   paintGrid(context, axes, scene);
@@ -78,7 +87,7 @@ export function paintTimeline(context: CanvasRenderingContext2D, frame: Frame, s
   return flights.length;
 }
 
-/** A ring around the event, in the colour of faults: it is there since a rule fell. */
+/** Draws a ring in the fault colour around the highlighted event, which is part of an invariant violation. */
 function paintMark(context: CanvasRenderingContext2D, axes: Axes, scene: TimelineScene): void {
   const x = scene.mark ? axes.x.get(scene.mark.node) : undefined;
   if (!scene.mark || x === undefined) return;
@@ -94,7 +103,7 @@ function paintMark(context: CanvasRenderingContext2D, axes: Axes, scene: Timelin
 function axesOf(frame: Frame, scene: TimelineScene): Axes {
   const { width, height, nodes, fontPx } = scene;
   const left = fontPx * 5.2;
-  // Where phases are named, they are named at the right.
+  // Leave room on the right for phase labels.
   const right = fontPx * (hasPhases(scene.profile) ? 7 : 3.4);
   const top = fontPx * 2;
   const bottom = height - fontPx * 1.5;
@@ -157,7 +166,10 @@ function phasesIn(view: ViewState, profile: Profile, axes: Axes): readonly Phase
   return hasPhases(profile) ? phasesOf(inWindow(view, axes), profile.phases, axes) : [];
 }
 
-/** Each phase from its first message to the next phase's: every other one stands on a ground of its own. */
+/**
+ * Draws each protocol phase as a labelled band from its first message to the start of the next phase, with
+ * alternating shading.
+ */
 function paintPhases(
   context: CanvasRenderingContext2D,
   phases: readonly Phase[],
@@ -180,7 +192,7 @@ function paintPhases(
   context.fillStyle = colours.muted;
   let freeFrom = axes.top;
   for (const phase of phases) {
-    // A name stands at its phase's beginning, or not at all.
+    // Draw a label at the start of its phase, or skip it if there is no room.
     const y = Math.max(axes.top, axes.y(phase.atMs));
     const middle = y + fontPx * 0.7;
     if (middle - fontPx * 0.6 < freeFrom || middle > axes.bottom - fontPx * 0.4) continue;
@@ -232,7 +244,10 @@ function inWindow(view: ViewState, axes: Axes): readonly Flight[] {
   return found;
 }
 
-/** Crashes, and what was said of the nodes: a small circle on the column, its number how much happened there at once. */
+/**
+ * Draws crashes as crosses and other node events as small circles on the node's column. The number in a
+ * circle counts the events at that point.
+ */
 function paintEvents(
   context: CanvasRenderingContext2D,
   view: ViewState,

@@ -3,7 +3,7 @@ import type { AnswerRow, AnswerTable } from '../app.js';
 
 type Props = { readonly table: AnswerTable; readonly onPaste: (text: string) => void };
 
-/** The teacher's table of pasted answers. Each links to its replay. */
+/** The teacher's table of pasted challenge solutions, each with its grade and a link to its replay. */
 export function Answers({ table: { rows, omitted }, onPaste }: Props) {
   const text = runStrings.value.exercises;
   return (

@@ -5,7 +5,10 @@ import { useScreen } from '../screen.js';
 
 const tabsMax = 40;
 
-/** In the place of the invitation, where nobody can come: how many are there. */
+/**
+ * The playground's replacement for the lobby's invitation panel. It sets the number of simulated tabs and
+ * links to the challenges and the quiz.
+ */
 export function ClassSize() {
   const screen = useScreen();
   const { lab } = screen.app;

@@ -17,10 +17,13 @@ import { Heard } from './Heard.js';
 import { Hint } from './Hint.js';
 import { Player } from './Player.js';
 
-/** Lab time that a few moves take: a lease that lasts longer goes beyond the picture. */
+/**
+ * The time span of the lease chart in cluster ms, enough for a few moves. Longer leases extend beyond the
+ * chart.
+ */
 const leasesMs = 4_800;
 
-/** Something to bring about in a class of one's own: the goal, the picture, and at most four moves. */
+/** The page of a challenge: its goal, the cluster diagram and up to four moves. */
 export function Exercise() {
   const { lab } = useScreen().app;
   if (lab === null || lab.exercise === null) return null;
@@ -126,7 +129,7 @@ function Shown({ lab, exercise }: Props) {
   );
 }
 
-/** What it has come to, and why. */
+/** Shows whether the challenge is solved or failed, and why. */
 function Outcome({ lab, exercise, cast }: Props & { readonly cast: readonly string[] }) {
   const screen = useScreen();
   const text = runStrings.value.exercises;
@@ -138,7 +141,7 @@ function Outcome({ lab, exercise, cast }: Props & { readonly cast: readonly stri
   const failures = exercise.tries - (is === 'lost' ? 0 : 1);
   const verdict = useRef<HTMLDivElement>(null);
   const isTold = !exercise.isPlaying && because !== null;
-  // On a phone it stands below the moves, where the screen may have ended.
+  // On a phone the verdict is below the moves and may be off screen.
   useEffect(() => {
     if (isTold) verdict.current?.scrollIntoView({ block: 'nearest' });
   }, [isTold, exercise.verdict]);
@@ -168,14 +171,17 @@ function Outcome({ lab, exercise, cast }: Props & { readonly cast: readonly stri
   );
 }
 
-/** A node tells its new state so soon after what has changed it, ms. */
+/** Maximum delay between an event and the node's report of its new state, in ms. */
 const toldWithinMs = 50;
 
-/** Lab time in which a few messages go to and fro in slow motion, and how long somebody watches them. */
+/**
+ * A replay covers enough cluster time for a few round trips, and stretches it over several seconds of real
+ * time.
+ */
 const ledToMs = 100;
 const replayMs = 5_000;
 
-/** Shows once more what led to the moment that has decided it, and now again. */
+/** A button that replays the lead-up to the event that decided the challenge, or returns to the live view. */
 function Turn({ event }: { readonly event: TraceEvent }) {
   const screen = useScreen();
   const { past, panels } = screen.store;

@@ -8,7 +8,10 @@ import { useBriefly } from '../parts/useBriefly.js';
 import { useScreen } from '../screen.js';
 import { Player } from './Player.js';
 
-/** For a teacher who wants to know: what was done, and why it worked. Whose class it was has to be known first. */
+/**
+ * Lets a student copy their moves and an explanation to send to the teacher. The student must enter a name
+ * first.
+ */
 export function HandIn({ lab }: { readonly lab: AnswersDesk }) {
   const text = runStrings.value.exercises;
   return (

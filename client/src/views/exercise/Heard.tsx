@@ -3,10 +3,13 @@ import { useCluster } from '../members.js';
 import { useScreen } from '../screen.js';
 import { RowName } from '../stage/RowName.js';
 
-/** So many fit on a phone. */
+/** The number of columns that fit on a phone. */
 const shownMax = 4;
 
-/** The last words that each node believes to be decided, in its order. Marked are those in which honest ones differ. */
+/**
+ * Shows the latest commands that each node has delivered, in order, and highlights the positions at which
+ * correct nodes disagree.
+ */
 export function Heard() {
   const { deliveries } = useScreen().store.panels.value;
   const text = runStrings.value.exercises;

@@ -3,13 +3,13 @@ import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
 
-/** After so many tries have failed a hint is offered, or after so many moves in one that leads nowhere. */
+/** A hint is offered after this many failed attempts, or after `movesToHint` moves in one attempt. */
 const failuresToHint = 3;
 const movesToHint = 8;
 
 type Props = { readonly text: string; readonly failures: number; readonly moves: number };
 
-/** For whoever has tried, and asks for it. */
+/** A button that reveals a hint. It appears only after several failed attempts or many moves. */
 export function Hint({ text, failures, moves }: Props) {
   const [isAsked, setAsked] = useState(false);
   if (failures < failuresToHint && moves < movesToHint) return null;

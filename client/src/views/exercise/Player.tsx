@@ -5,7 +5,10 @@ import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useScreen } from '../screen.js';
 
-/** Whose class this is. Each name has its own, so that nobody's moves solve an exercise for all. */
+/**
+ * Shows or asks for the student's name. Each name gets its own variant of a challenge, so that students
+ * cannot share solutions.
+ */
 export function Player({ lab }: { readonly lab: AnswersDesk }) {
   const screen = useScreen();
   const text = runStrings.value.exercises;

@@ -9,7 +9,7 @@ import { enter } from './enter.js';
 const nameLettersMax = 32;
 const keptEveryMs = 2000;
 
-/** The first page: open a room, join one, or come back under a name kept in this browser. */
+/** The home page, where a user opens a room, joins one, or rejoins under a name stored in this browser. */
 export function Front() {
   const text = strings.value.front;
   return (
@@ -66,7 +66,7 @@ function JoinDoor() {
   const [name, setName] = useState('');
   const typed = invitationOf(code);
   const { room } = typed;
-  // The link that led to this page may have named the host of this room.
+  // The invitation link that opened this page may include the host's key for this room.
   const key = typed.key ?? (invitedTo?.room === room ? invitedTo.key : null);
   const noCode = room === '' ? text.needCode : null;
   const off = noCode ?? (name.trim() === '' ? text.needName : null);
@@ -103,7 +103,7 @@ type FieldProps = {
   readonly set: (value: string) => void;
   readonly hint?: string;
   readonly isCode?: boolean;
-  /** It is all that is left to fill in. */
+  /** Whether to focus this field because it is the only one left to fill in. */
   readonly focused?: boolean;
 };
 
@@ -138,12 +138,12 @@ function Kept() {
   useEffect(() => {
     const look = (): void => {
       screen.app.kept().then(setKept, (cause: unknown) => {
-        // Whoever has a name here is told why it is not kept when they join.
-        console.warn('This browser keeps no names:', cause);
+        // Only log the failure here. The user sees a storage warning on joining.
+        console.warn('Could not read the names stored in this browser:', cause);
         clearInterval(timer);
       });
     };
-    // A tab that is closed meanwhile frees its name.
+    // Poll, because a name becomes available when the tab that uses it closes.
     const timer = setInterval(look, keptEveryMs);
     look();
     return () => clearInterval(timer);

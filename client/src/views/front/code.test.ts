@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { invitationOf } from './code.js';
 
-describe('what a person types or pastes', () => {
+describe('parseInvitation', () => {
   test.each([
     ['', '', null],
     [' Maple Otter 42 ', 'maple-otter-42', null],
@@ -13,7 +13,7 @@ describe('what a person types or pastes', () => {
       'maple-otter-42',
       'mq4zk7h2ws3apx6d',
     ],
-  ])('%s leads to a room, and to a host where a link names one', (typed, room, key) => {
+  ])('extracts the room code, and the host key if present, from “%s”', (typed, room, key) => {
     expect(invitationOf(typed)).toEqual({ room, key });
   });
 });

@@ -1,10 +1,13 @@
-/** The room and the host's key out of what a person typed or pasted: only a link has a key. */
+/** Parses the room code and the host's key from user input. Only an invitation link contains a key. */
 export function invitationOf(typed: string): { readonly room: string; readonly key: string | null } {
   const key = /[?&]key=([^&#\s]+)/.exec(typed)?.[1];
   return { room: codeOf(typed), key: key === undefined ? null : decodeSafely(key) };
 }
 
-/** The room's code out of what a person typed or pasted: a link, `Maple Otter 42`, `maple-otter-42`; '' without one. */
+/**
+ * Extracts a normalised room code from a link, `Maple Otter 42` or `maple-otter-42`. Returns an empty string
+ * for blank input.
+ */
 export function codeOf(typed: string): string {
   const trimmed = typed.trim();
   const fromLink = /[?&]room=([^&#\s]+)/.exec(trimmed)?.[1];

@@ -1,14 +1,14 @@
 import type { Screen } from '../screen.js';
 
-/** Where the front page leads, as the address says it. */
+/** How a user enters a room: as its host, as a named participant or as a spectator. */
 export type Way =
   | { readonly host: string }
   | { readonly room: string; readonly key: string | null; readonly name: string }
   | { readonly room: string; readonly key: string | null; readonly watch: true };
 
 /**
- * Goes from the front page into a room. The address changes first, as a step of the browser's history: Back comes back to
- * the front page, and a page reloaded on its way goes on with the same code and name.
+ * Enters a room from the home page. It first pushes the room's URL to the browser history, so that Back
+ * returns to the home page and a reload continues with the same code and name.
  */
 export function enter(screen: Screen, way: Way): void {
   history.pushState(null, '', searchOf(way));

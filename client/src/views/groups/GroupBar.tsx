@@ -5,7 +5,10 @@ import { Button } from '../parts/Button.js';
 import { Bolt, Pause, Play } from '../parts/icons.js';
 import { useScreen } from '../screen.js';
 
-/** Above the Stage while groups run: all of them, or one; and what the host can do to all at once. */
+/**
+ * The bar above the cluster view while groups are running. It switches between the overview and a single
+ * group, and lets the host pause all groups.
+ */
 export function GroupBar() {
   const screen = useScreen();
   const text = strings.value.groups;
@@ -41,7 +44,7 @@ export function GroupBar() {
   );
 }
 
-/** The first things that one wants to know of a group. */
+/** Badges that show whether a group is the user's own, is paused, or has active faults. */
 function GroupSigns(props: { readonly group: GroupInfo }) {
   const text = strings.value;
   const { own, paused, faults } = props.group;

@@ -9,14 +9,16 @@ import { useSize } from '../parts/useSize.js';
 import { reignVar } from '../theme.js';
 
 const nameEm = 0.95;
-/** In a picture lower than this all is smaller, down to a least share; names stay larger than that, to be read. */
+/**
+ * Below this height the diagram is scaled down, to at most `minScale`. Names shrink less, to stay legible.
+ */
 const roomyPx = 300;
 const leastShare = 0.72;
 const leastNameShare = 0.93;
 
 type Props = { readonly members: readonly Member[]; readonly faults: readonly FaultEntry[] };
 
-/** A group's ring in small: who is there, who leads, which links are cut. It moves nothing and is pressed as a whole. */
+/** A small static diagram of a group that shows its running nodes, its leader and its cut links. */
 export function GroupRing(props: Props) {
   const { members } = props;
   const { ref, size } = useSize<HTMLDivElement>();

@@ -17,7 +17,7 @@ import { profileOf } from '../protocols.js';
 import { type Screen, useScreen } from '../screen.js';
 import { GroupRing } from './GroupRing.js';
 
-/** All groups at once, each as a small picture that opens it. */
+/** Shows every group as a card that opens the group when clicked. */
 export function Overview() {
   const screen = useScreen();
   return (
@@ -66,7 +66,10 @@ function GroupCard(props: { readonly group: GroupInfo }) {
 
 type Props = { readonly group: GroupInfo; readonly members: readonly Member[] };
 
-/** The leader and how far the log has come, or how much a broadcast has delivered, or what is chosen; and what is out of the ordinary. */
+/**
+ * Summarises a group's progress (its leader and commit index, its delivery count, or its chosen value) and
+ * any faults.
+ */
 function GroupState({ group, members }: Props) {
   const screen = useScreen();
   const text = runStrings.value.groups;
@@ -116,13 +119,16 @@ function GroupState({ group, members }: Props) {
   );
 }
 
-/** The last words decided, the newest first: it may be all that there is room for. */
+/** Lists the latest committed commands, newest first, because there may be room for only one. */
 function Decided({ group }: Pick<Props, 'group'>) {
   if (group.decided.length === 0) return null;
   return <p class="group-decided">{group.decided.toReversed().map(written).join(' · ')}</p>;
 }
 
-/** Says where the stores of a group differ, by what its nodes have applied last; nothing while they don't. */
+/**
+ * Reports where the stores of a group's nodes diverge, based on each node's last applied entry. Renders
+ * nothing if they agree.
+ */
 function GroupApart({ group }: Pick<Props, 'group'>) {
   const screen = useScreen();
   const stores = Object.entries(group.nodes).map(
@@ -140,7 +146,10 @@ function GroupApart({ group }: Pick<Props, 'group'>) {
 
 type State = Pick<GroupInfo, 'leader' | 'reign' | 'lastIndex' | 'commitIndex'>;
 
-/** As the leader that runs tells, or, while none does, the best that anybody is known to have. */
+/**
+ * Returns the group's state as its running leader reports it or, without a leader, the highest values known
+ * for any node.
+ */
 function stateOf(group: GroupInfo, members: readonly Member[]): State {
   const leading = members.find((member) => member.look === 'leader');
   const told = leading?.node?.observation;
@@ -155,7 +164,7 @@ function stateOf(group: GroupInfo, members: readonly Member[]): State {
   return { leader: null, reign, lastIndex: group.lastIndex, commitIndex: group.commitIndex };
 }
 
-/** Faults that are on, and who is gone. */
+/** Shows the number of active faults and of crashed nodes. */
 function GroupTroubles({ group, members }: Props) {
   const text = runStrings.value.groups;
   const gone = members.filter((member) => !isUp(member.look)).length;

@@ -5,7 +5,7 @@ import { useScreen } from '../screen.js';
 import { groupChoice, groupSizes } from './group-choice.js';
 import { voterChoice } from './voter-choice.js';
 
-/** One cluster, or groups of so many; the host's, before anything runs. */
+/** Lets the host choose, before a run starts, between one cluster and groups of a given size. */
 export function GroupChoice() {
   const screen = useScreen();
   const text = strings.value.groups;
@@ -36,7 +36,7 @@ export function GroupChoice() {
   );
 }
 
-/** A preview of the groups, in the place of the mesh, while they are chosen. */
+/** A preview of the planned groups, which replaces the mesh diagram while the host is choosing groups. */
 export function GroupPreview() {
   const text = strings.value.groups;
   const { plan } = voterChoice(useScreen());
@@ -72,7 +72,7 @@ function GroupLine(props: { readonly title: string; readonly members: readonly s
   );
 }
 
-/** The names of these tabs. */
+/** Lists the names of the given tabs. */
 export function Members(props: { readonly members: readonly string[] }) {
   const screen = useScreen();
   return (

@@ -5,7 +5,7 @@ import { groupChoice } from './group-choice.js';
 
 const watches = 'watches';
 
-/** In which group a tab shall be; the host's, before anything runs. */
+/** A drop-down with which the host assigns a tab to a group before a run starts. */
 export function GroupSelect(props: { readonly tab: TabInfo; readonly plan: GroupPlan }) {
   const text = strings.value.groups;
   const { tab, plan } = props;

@@ -13,7 +13,7 @@ import { ServerLine } from './ServerLine.js';
 
 const tabsToOpen = ['Ada', 'Jun', 'Minji', 'Tomás', 'Lea'] as const;
 
-/** How to come in: QR code, address, code; readable from ten metres. */
+/** Shows the room's QR code, address and room code, large enough to read from ten metres. */
 export function Invite() {
   const screen = useScreen();
   const text = strings.value.lobby;
@@ -39,7 +39,7 @@ export function Invite() {
       <p class="soft">{text.orOpen}</p>
       <p class="address">
         {scheme && `${scheme}//`}
-        {/* Browsers break no line before a digit. */}
+        {/* Browsers do not break a line before a digit, so offer a break here. */}
         <wbr />
         {host}
       </p>

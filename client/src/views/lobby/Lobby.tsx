@@ -6,7 +6,10 @@ import { TabList } from './TabList.js';
 import { chooseVoters, voterChoice } from './voter-choice.js';
 import { YouAreIn } from './YouAreIn.js';
 
-/** Where a room meets: how to come in, the mesh, who votes, and what shall run. */
+/**
+ * The lobby screen, with the invitation, the mesh diagram, the choice of voters and the settings for the next
+ * run.
+ */
 export function Lobby() {
   const screen = useScreen();
   const { voters, plan } = voterChoice(screen);

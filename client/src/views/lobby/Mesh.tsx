@@ -12,7 +12,10 @@ import { voterChoice } from './voter-choice.js';
 
 type LinkLook = 'up' | 'relayed' | 'forming' | 'none';
 
-/** How the link between two tabs looks, as far as this tab has heard. `isFull`: each tab is to be linked to each. */
+/**
+ * Returns the display state of the link between two tabs, as far as this tab knows it. `isFull` means that
+ * the room uses a full mesh.
+ */
 function linkBetween(a: TabInfo, b: TabInfo, isFull: boolean): LinkLook {
   const other = a.self ? b : b.self ? a : null;
   if (other !== null) {
@@ -26,7 +29,7 @@ function linkBetween(a: TabInfo, b: TabInfo, isFull: boolean): LinkLook {
   return isFull ? 'forming' : 'none';
 }
 
-/** The ring of tabs with the links between them forming. */
+/** Draws the room's tabs in a ring, with the state of the link between each pair. */
 export function Mesh() {
   const screen = useScreen();
   const { voters } = voterChoice(screen);
@@ -102,7 +105,7 @@ function MeshLink(props: {
   return <line class={`mesh-link ${props.look}`} x1={start.x} y1={start.y} x2={end.x} y2={end.y} />;
 }
 
-/** Opens the check before class beside the room, which goes on. */
+/** A link that opens the network check in a new tab, so that the room keeps running. */
 function CheckLink() {
   const { app, mayManage } = useScreen();
   if (!mayManage || app.lab !== null) return null;

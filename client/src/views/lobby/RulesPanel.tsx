@@ -2,7 +2,10 @@ import { strings } from '../../strings/index.js';
 import { RunScreen } from '../RunScreen.js';
 import { useScreen } from '../screen.js';
 
-/** Who may do what: host and co-hosts say so here, by what comes apart from the rest, and others read it. */
+/**
+ * The lobby's permissions panel. The host and co-hosts get a lazily loaded editor, and other users see a
+ * summary.
+ */
 export function RulesPanel() {
   const screen = useScreen();
   const text = strings.value.control;

@@ -7,7 +7,7 @@ import { WordsForm } from './WordsForm.js';
 
 const choices: readonly Students[] = ['nothing', 'own-node', 'everything'];
 
-/** What host and co-hosts set for the whole room; the end of it is the host's. */
+/** The room settings that the host and co-hosts can change. Only the host can end the room. */
 export function RulesToSet() {
   const screen = useScreen();
   const { own } = strings.value.control;
@@ -43,7 +43,7 @@ function StudentsChoice() {
   );
 }
 
-/** Ending is asked twice: nothing brings the room back. */
+/** The button that ends the room. It asks for confirmation, because this cannot be undone. */
 function EndRoom() {
   const screen = useScreen();
   const text = runStrings.value.rules;

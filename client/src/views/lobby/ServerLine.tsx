@@ -2,7 +2,7 @@ import { needsServer } from '../../api/link-path.js';
 import { strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 
-/** What the server is to this room now, in a sentence. */
+/** Describes in one sentence the signaling server's status and whether the room still depends on it. */
 export function ServerLine() {
   const room = useScreen().app.room.value;
   const text = strings.value.lobby;

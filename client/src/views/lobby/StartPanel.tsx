@@ -14,18 +14,21 @@ import { chooseProtocol, chosenProtocol } from './protocol-choice.js';
 import { chooseVoters, type VoterChoice, voterChoice } from './voter-choice.js';
 import { LeaveButton } from './YouAreIn.js';
 
-/** A typical election, in ms of lab time: a timeout, and a round of votes. */
+/** The duration of a typical election in cluster ms: one timeout and one round of votes. */
 const electionMs = 250;
-/** A class starts at a pace at which elections take seconds; what the host has chosen since stays. */
+/**
+ * The speed for the next run. By default an election takes several seconds, and the host's choice carries
+ * over between runs.
+ */
 const chosenPace = signal(1 / 20);
 
-/** The next run: its protocol, voters and pace; and for the host the button. */
+/** The lobby panel that configures the next run's protocol, voters and speed, and lets the host start it. */
 export function StartPanel() {
   const screen = useScreen();
   const text = strings.value;
   const choice = voterChoice(screen);
   const protocol = screen.app.status.value.protocol ?? chosenProtocol(screen);
-  // The choice is known to whoever starts it alone.
+  // Before a run starts, only the tab that controls it knows the selected protocol.
   const isKnown = screen.isOn || screen.mayDrive;
   const off =
     choice.plan === null ? startOff(screen, choice.voters, protocol) : splitOff(choice.plan, protocol);
@@ -51,7 +54,7 @@ export function StartPanel() {
   );
 }
 
-/** All by their names, and what the chosen one promises. */
+/** Buttons that select a protocol, with a description of the selected protocol's guarantees. */
 function Protocols(props: { readonly chosen: string | null }) {
   const screen = useScreen();
   return (
@@ -80,7 +83,7 @@ function Protocols(props: { readonly chosen: string | null }) {
   );
 }
 
-/** How many vote, what they survive, and how fast it shall run. */
+/** Shows the number of voters, the faults that they tolerate and the speed control. */
 function Choices(props: VoterChoice & { readonly protocol: string }) {
   const screen = useScreen();
   const text = strings.value;
@@ -93,7 +96,7 @@ function Choices(props: VoterChoice & { readonly protocol: string }) {
       <p>
         {text.lobby.voters} <strong>{voters.length}</strong>
         {kind !== 'broadcast' && (
-          // Too few for what the protocol is there for: that must not be overlooked.
+          // Emphasise the text if there are too few voters to tolerate a Byzantine node.
           <span class={isBare ? '' : 'soft'}> — {survivesText(voters, plan, props.protocol)}</span>
         )}
       </p>
@@ -123,7 +126,10 @@ function Choices(props: VoterChoice & { readonly protocol: string }) {
   );
 }
 
-/** How many crashes, and liars, the cluster bears; of groups, what even the smallest does. */
+/**
+ * Describes how many crashed and Byzantine nodes the cluster tolerates. With groups, it describes the
+ * smallest group.
+ */
 function survivesText(voters: readonly string[], plan: GroupPlan | null, protocol: string): string {
   const text = strings.value;
   if (voters.length === 0) return text.lobby.survives(null);
@@ -133,7 +139,7 @@ function survivesText(voters: readonly string[], plan: GroupPlan | null, protoco
   return plan === null ? said : text.groups.each(said);
 }
 
-/** The groups that run, each to be looked at, and for the host to be stopped. */
+/** Lists the running groups, each with a button to view it and, for the host, a button to stop it. */
 function RunningGroups() {
   const screen = useScreen();
   const text = strings.value.groups;
@@ -203,7 +209,7 @@ function StartButton({ plan, voters, protocol, off }: StartProps) {
   );
 }
 
-/** A second press while the first is under way starts nothing more. */
+/** Guards against a second click while a run is starting. */
 let isStarting = false;
 
 function start(screen: Screen, begin: () => Promise<unknown>): void {
@@ -227,7 +233,7 @@ function runningText(screen: Screen): string {
   return text.lobby.running(protocolName(screen.app.status.value.protocol ?? ''));
 }
 
-/** Why it can't start now, or null. */
+/** Returns why a run cannot start now, or null if it can. */
 function startOff(screen: Screen, voters: readonly string[], protocol: string): string | null {
   const text = strings.value.lobby;
   if (!screen.mayDrive) return text.willStart(screen.hostName);
@@ -237,7 +243,7 @@ function startOff(screen: Screen, voters: readonly string[], protocol: string): 
   return { none: text.votersNone, few, many: text.votersMany }[problem];
 }
 
-/** Why these groups can't start, or null. */
+/** Returns why the planned groups cannot start, or null if they can. */
 function splitOff(plan: GroupPlan, protocol: string): string | null {
   const text = strings.value.groups;
   const problem = planProblem(plan, protocol);

@@ -6,7 +6,9 @@ import { useScreen } from '../screen.js';
 
 const nameLettersMax = 32;
 
-/** Buttons of host and co-hosts for one tab: appoint, rename, remove. */
+/**
+ * The buttons with which the host or a co-host renames or removes a tab. The host can also make it a co-host.
+ */
 export function TabActions(props: { readonly tab: TabInfo; readonly close: () => void }) {
   const screen = useScreen();
   const text = strings.value.control;

@@ -14,12 +14,12 @@ import { TabActions } from './TabActions.js';
 
 type Props = {
   readonly voters: readonly string[];
-  /** The groups that are being chosen; null where there are none, or they run. */
+  /** The groups being planned, or null if there are none or they are already running. */
   readonly plan: GroupPlan | null;
   readonly choose: (id: string) => void;
 };
 
-/** Every tab: name, browser, connection; the host chooses here who votes. */
+/** Lists every tab with its name, browser and connection. The host selects the voters here. */
 export function TabList(props: Props) {
   const screen = useScreen();
   const text = strings.value.lobby;
@@ -44,7 +44,7 @@ export function TabList(props: Props) {
   );
 }
 
-/** Whoever was removed by mistake can be let in again. */
+/** Buttons that readmit tabs that were removed from the room. */
 function Removed() {
   const screen = useScreen();
   const removed = screen.app.room.value?.removed ?? [];

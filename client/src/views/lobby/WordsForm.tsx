@@ -3,7 +3,7 @@ import { runStrings, strings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 
-/** The words that everybody can say by one press, for who may set them. */
+/** A form in which the host or a co-host edits the preset messages that users submit with one press. */
 export function WordsForm() {
   const screen = useScreen();
   const text = runStrings.value.rules;
@@ -55,7 +55,7 @@ export function WordsForm() {
   );
 }
 
-/** All words that are hidden, as they were written: they may stand on no other screen any more. */
+/** Lists the hidden words unredacted, so that they can be restored even if no screen shows them any more. */
 function HiddenWords() {
   const screen = useScreen();
   const hidden = screen.app.room.value?.hiddenWords ?? [];

@@ -3,7 +3,7 @@ import { Button } from '../parts/Button.js';
 import { KeepOn } from '../parts/KeepOn.js';
 import { useScreen } from '../screen.js';
 
-/** For whoever waits until the host starts something. */
+/** The panel that a student sees while waiting for the host to start a run. */
 export function YouAreIn() {
   const { hostName } = useScreen();
   const text = strings.value.lobby;

@@ -8,7 +8,7 @@ const seven = tabs('a', 'b', 'c', 'd', 'e', 'f', 'g');
 
 beforeEach(() => groupChoice.choose(null));
 
-test('it is one cluster until groups are chosen', () => {
+test('plans a single cluster until a group size is chosen', () => {
   expect(groupChoice.plan(seven)).toBeNull();
   groupChoice.choose(3);
   expect(groupChoice.plan(seven)).toEqual({
@@ -20,11 +20,11 @@ test('it is one cluster until groups are chosen', () => {
   });
 });
 
-test('a suggestion follows who comes and goes; what was made by hand keeps everybody where they are', () => {
+test('updates a suggested plan as tabs come and go, but keeps the assignments of a manual plan', () => {
   groupChoice.choose(3);
   expect(groupChoice.plan(tabs('b', 'c', 'd', 'e', 'f', 'g'))?.groups[0]).toEqual(['b', 'c', 'd']);
   const plan = groupChoice.plan(seven);
-  if (plan === null) throw new Error('groups were chosen');
+  if (plan === null) throw new Error('Expected a plan after choosing a group size.');
   groupChoice.move(plan, 'a', 1);
   expect(groupChoice.isByHand).toBe(true);
   expect(groupChoice.plan(tabs('a', 'b', 'd', 'e', 'f', 'g', 'h'))).toEqual({
@@ -35,7 +35,7 @@ test('a suggestion follows who comes and goes; what was made by hand keeps every
   expect(groupChoice.plan(seven)).toEqual(plan);
 });
 
-test('a group that nobody is in any more is none, and a new one is the last', () => {
+test('appends a new group at the end and removes a group that becomes empty', () => {
   const move = (node: string, group: number | null): void => {
     const plan = groupChoice.plan(tabs('a', 'b', 'c', 'd'));
     if (plan !== null) groupChoice.move(plan, node, group);
@@ -47,7 +47,7 @@ test('a group that nobody is in any more is none, and a new one is the last', ()
   expect(groupChoice.plan(tabs('a', 'b', 'c', 'd'))).toEqual({ groups: [['a', 'b', 'c']], rest: ['d'] });
 });
 
-test('the first group that can’t start says why', () => {
+test('reports the first group that cannot start, with the reason', () => {
   const ten = Array.from({ length: 10 }, (_, i) => `t${i}`);
   expect(planProblem({ groups: [], rest: ['a'] }, 'raft')).toEqual({ why: 'none', group: 0 });
   expect(planProblem({ groups: [['a'], ['b', 'c'], ten], rest: [] }, 'raft')).toEqual({

@@ -3,16 +3,16 @@ import { type GroupPlan, moveTo, planGroups } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
 import { eligible, votersProblem } from '../model/voters.js';
 
-/** How many tabs a group may be asked to have. */
+/** The group sizes that the host can choose. */
 export const groupSizes = [3, 4, 5, 7] as const;
 export type GroupSize = (typeof groupSizes)[number];
 
-/** Null: one cluster of the whole room. */
+/** The chosen group size, or null for a single cluster of the whole room. */
 const size = signal<GroupSize | null>(null);
-/** Groups as somebody has made them by hand; null follows the suggestion. */
+/** The groups that the host has edited manually, or null to use the suggested ones. */
 const byHand = signal<GroupPlan | null>(null);
 
-/** The host's choice of groups in the lobby, kept while the page lives. */
+/** The host's choice of groups in the lobby. It lasts until the page is reloaded. */
 export const groupChoice = {
   get size(): GroupSize | null {
     return size.value;
@@ -20,7 +20,7 @@ export const groupChoice = {
   get isByHand(): boolean {
     return byHand.value !== null;
   },
-  /** Null where it is to be one cluster. */
+  /** Returns the planned groups for the given tabs, or null for a single cluster. */
   plan(tabs: readonly TabInfo[]): GroupPlan | null {
     if (size.value === null) return null;
     return byHand.value === null ? planGroups(tabs, size.value) : ofThoseHere(byHand.value, tabs);
@@ -29,7 +29,10 @@ export const groupChoice = {
     size.value = next;
     byHand.value = null;
   },
-  /** Puts a tab into the group with this index, a new one, or among those that watch. */
+  /**
+   * Moves a tab to the group with this index, which may be a new one, or to the spectators if `group` is
+   * null.
+   */
   move(plan: GroupPlan, node: string, group: number | null): void {
     const { groups, rest } = moveTo(plan, node, group);
     byHand.value = { groups: groups.filter((members) => members.length > 0), rest };
@@ -39,7 +42,7 @@ export const groupChoice = {
   },
 };
 
-/** A tab that has gone is in no group, and one that has come watches until somebody moves it. */
+/** Updates a manual plan for the current tabs: absent tabs are removed and new tabs become spectators. */
 function ofThoseHere({ groups }: GroupPlan, tabs: readonly TabInfo[]): GroupPlan {
   const here = eligible(tabs).map((tab) => tab.id);
   const present = groups.map((members) => members.filter((id) => here.includes(id)));
@@ -50,7 +53,10 @@ function ofThoseHere({ groups }: GroupPlan, tabs: readonly TabInfo[]): GroupPlan
   };
 }
 
-/** The first group that can't start, and why; `none` where there is no group. */
+/**
+ * Returns the first group that cannot start and the reason, or null if all can. The reason is `none` if there
+ * are no groups.
+ */
 export function planProblem(
   { groups }: GroupPlan,
   protocol: string,

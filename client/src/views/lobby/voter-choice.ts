@@ -5,19 +5,19 @@ import type { Screen } from '../screen.js';
 import { groupChoice } from './group-choice.js';
 import { chosenProtocol } from './protocol-choice.js';
 
-/** The host's choice of voters; null follows the suggestion. */
+/** The voters that the host has chosen, or null to use the suggested ones. */
 const chosen = signal<readonly string[] | null>(null);
 
 export type VoterChoice = {
   readonly voters: readonly string[];
-  /** The groups that are being chosen; null where it is to be one cluster, or something runs. */
+  /** The groups being planned, or null for a single cluster or during a run. */
   readonly plan: GroupPlan | null;
   readonly isSuggested: boolean;
-  /** Others that could vote the next time, as many; null where everybody does. */
+  /** An equally large set of other tabs to vote in the next run, or null if every tab already votes. */
   readonly next: readonly string[] | null;
 };
 
-/** Who votes in what runs, or is to vote in what the host is about to start. */
+/** Returns the voters of the current run, or those selected for the next run. */
 export function voterChoice(screen: Screen): VoterChoice {
   const present = eligible(screen.tabs).map((tab) => tab.id);
   const picked =
@@ -27,12 +27,12 @@ export function voterChoice(screen: Screen): VoterChoice {
   return { voters, plan, isSuggested: chosen.value === null, next: nextVoters(screen.tabs, voters) };
 }
 
-/** Null: as is suggested. */
+/** Sets the voters for the next run. Pass null to use the suggested ones. */
 export function chooseVoters(voters: readonly string[] | null): void {
   chosen.value = voters;
 }
 
-/** The voters of what runs, in any group. */
+/** Returns the voters of the current run, or of all running groups. */
 function votersOn({ groups, app }: Screen): readonly string[] {
   return groups.length === 0 ? app.status.value.voters : groups.flatMap((group) => group.voters);
 }

@@ -9,7 +9,7 @@ import { palette } from '../theme.js';
 
 const size = { width: 124, height: 140 };
 
-/** One's own disc, as it looks on the Stage. */
+/** Draws the user's own node as it appears in the cluster view. */
 export function MyDisc(props: { readonly member: Member }) {
   const screen = useScreen();
   const { member } = props;

@@ -20,13 +20,13 @@ import { OwnWords } from './OwnWords.js';
 import { RoleCard } from './RoleCard.js';
 import { Secret } from './Secret.js';
 
-/** A student's screen on a phone: a part for everybody, with a vote or without. */
+/** The screen for a student's phone. It shows their own role, whether or not their node is a voter. */
 export function MyNode() {
   const screen = useScreen();
   const members = useCluster();
   const { self } = screen;
   if (self === undefined) return null;
-  // What a run has left behind is nobody's part once it has stopped.
+  // Ignore the state left over from a run that has stopped.
   const takesPart = screen.isOn && screen.app.status.value.takesPart;
   const isCrashed = self.lab === 'crashed';
   const member = takesPart ? members.find((each) => each.id === self.id) : undefined;
@@ -55,7 +55,7 @@ export function MyNode() {
   );
 }
 
-/** Crash, restart, lie: who has crashed looks for the way back first. */
+/** The crash, restart and Byzantine controls. They move to the top while the node is crashed. */
 function OwnFaults(props: { readonly member: Member }) {
   return (
     <section class="panel own-faults">
@@ -64,7 +64,9 @@ function OwnFaults(props: { readonly member: Member }) {
   );
 }
 
-/** Those who vote, by what every tab hears of them: nobody has to tell a phone more that only looks on. */
+/**
+ * Draws the voters from the summaries that every tab receives, so that a non-voting phone needs no traces.
+ */
 function Voters() {
   const screen = useScreen();
   const { run, protocol, voters, nodes } = screen.app.status.value;
@@ -77,7 +79,7 @@ function Voters() {
   );
 }
 
-/** Something to do in every minute: a word to say, what becomes of it, and what all have said. */
+/** Lets the student submit a message, and shows its outcome and the messages committed so far. */
 function Say() {
   const screen = useScreen();
   const text = runStrings.value;
@@ -97,7 +99,7 @@ function Say() {
   );
 }
 
-/** All that one's own node knows, and waits for. */
+/** Shows the state of the user's own node and the messages and timers that it is waiting for. */
 function OwnNode(props: { readonly member: Member }) {
   const screen = useScreen();
   const words = useWords().mine;
@@ -121,7 +123,7 @@ function OwnNode(props: { readonly member: Member }) {
   );
 }
 
-/** This node's share of what all agree on. */
+/** Shows this node's log, PBFT sequence numbers or Paxos ballots, depending on the protocol. */
 function OwnRecord(props: { readonly node: string; readonly observation: Observation }) {
   const text = runStrings.value;
   const { profile } = useScreen();

@@ -4,7 +4,10 @@ import { WrittenWord } from '../cover/WrittenWord.js';
 import { Check } from '../parts/icons.js';
 import { useScreen } from '../screen.js';
 
-/** One's own node's log as people say it: the last words that it knows to be decided, and what it has written besides. */
+/**
+ * A simplified log of the user's own node: its latest committed commands and the number of uncommitted
+ * entries.
+ */
 export function OwnWords({
   node,
   observation,

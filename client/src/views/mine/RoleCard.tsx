@@ -12,7 +12,7 @@ import { useTick } from '../parts/useTick.js';
 import { type Screen, useScreen } from '../screen.js';
 import { MyDisc } from './MyDisc.js';
 
-/** My role, what it is there for, and what comes next if nothing happens. */
+/** Shows the role of the user's node, what that role does, and what happens when its next timer expires. */
 export function RoleCard(props: { readonly member: Member | undefined }) {
   const screen = useScreen();
   useTick(200);
@@ -44,18 +44,18 @@ function roleWords(screen: Screen, member: Member | undefined): Words {
   const { mine: text, groups } = runStrings.value;
   const only = (title: string, part: string, of = ''): Words => ({ title, of, part, next: '' });
   if (!screen.isOn) return only(text.nothing, '', text.nothingText(isolated(screen.hostName)));
-  // A crashed node runs nothing, but the room's run goes on without it.
+  // A crashed node has no role, although the run continues without it.
   if (screen.self?.lab === 'crashed') return only(text.crashed, text.crashedText);
   if (screen.groups.length > 0 && screen.ownGroup === undefined)
     return only(groups.outside, groups.outsideText);
   const observation = member?.node?.observation ?? null;
   if (member === undefined || observation === null) return withoutVote(screen);
-  // Of a broadcast, where nobody leads.
+  // Broadcast protocols have no leader, and every node has the role `member`.
   if (observation.role === 'member') return only(text.member, text.memberText);
   return serverWords(screen, member, observation);
 }
 
-/** Who leads where this tab's words go, and, where a cut has parted the voters, on which side that is. */
+/** Describes the leader that this tab's commands reach and, during a partition, which side this tab is on. */
 function ledBy(screen: Screen): string {
   const { say, story } = runStrings.value;
   const { leader, nodes, voters } = screen.app.status.value;
@@ -68,7 +68,7 @@ function ledBy(screen: Screen): string {
   return say.side(led === null ? null : name(led), own.up, voters.length, own.decides);
 }
 
-/** Of a client, or of a server that follows and is not asked. */
+/** Returns the role text for a client or a non-voting server. */
 function withoutVote(screen: Screen): Words {
   const text = runStrings.value.mine;
   const { nodes } = screen.app.status.value;
@@ -77,13 +77,13 @@ function withoutVote(screen: Screen): Words {
   return {
     title: asks[role] ?? text.client,
     of: ledBy(screen),
-    // It keeps nothing where too few are left.
+    // Omit the description of a client when its partition has no quorum, because it would not be true.
     part: parts[role] ?? (ownIsland(screen)?.decides === false ? '' : text.clientText),
     next: lostVote(screen) ? runStrings.value.gone.youVoted : '',
   };
 }
 
-/** This tab may have had a vote, as a node that its browser has not kept. */
+/** Returns whether this tab appears to have been a voter before its browser lost the node's identity. */
 function lostVote(screen: Screen): boolean {
   const back = backAsNew(screen.tabs, screen.app.status.value.voters);
   return [...back.values()].some((tab) => tab.self);
@@ -94,7 +94,7 @@ function serverWords(screen: Screen, member: Member, observation: Observation): 
   const words = wordsOf(screen.profile).mine;
   const { role, reign, leader, votes, votesNeeded } = observation;
   const timer = nextTimer(member.node, screen.profile.arcTimer);
-  // A line may end before the number, not after it.
+  // Use a non-breaking space between the number and its unit.
   const left = timer === null ? null : common.ms(realMs(screen, timer.dueMs)).replace(' ', '\u00a0');
   const isLed = leader !== null && leader !== member.id;
   const name = leader === null ? '' : isolated(screen.nameOf(leader));
@@ -123,7 +123,10 @@ function serverWords(screen: Screen, member: Member, observation: Observation): 
   return { title, of, part, next: next ?? '' };
 }
 
-/** How many say yes to what it asks, and how many it takes. A candidate's own vote counts, told or not; who has a quorum tells all. */
+/**
+ * Returns the votes that a node has and the number that it needs. A candidate's own vote is counted even if
+ * unreported. A protocol that reports its `quorum` lists every vote itself.
+ */
 function answersOf(
   { votes = {}, votesNeeded, detail }: Observation,
   self: string,
@@ -135,7 +138,7 @@ function answersOf(
   return { yes: yes.filter((id) => id !== self).length + 1, needed: votesNeeded ?? majority(voters) };
 }
 
-/** How long a person waits for a moment of lab time, at the pace that is on. */
+/** Returns the real time in ms until the cluster time `dueMs`, at the current speed. */
 function realMs(screen: Screen, dueMs: number): number {
   const { pace } = screen.store.panels.value.clock;
   return Math.max(0, dueMs - screen.store.labNowMs()) / pace;

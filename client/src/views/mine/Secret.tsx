@@ -2,7 +2,10 @@ import { useState } from 'preact/hooks';
 import { runStrings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 
-/** Whether one's own node lies, as long as the button is held. Everybody has it, so neighbours who look on learn nothing. */
+/**
+ * Shows whether the user's node is Byzantine while the button is held down. Every student has this button, so
+ * its presence reveals nothing.
+ */
 export function Secret() {
   const screen = useScreen();
   const text = runStrings.value.lies;

@@ -1,8 +1,8 @@
 import { clientInstance, type InstanceName, serverInstance } from '@quorate/shared/core';
 
 /**
- * Whether it is the talk of what a protocol stands on: its failure detector's heartbeats, from each node to each other, all
- * the time. They are drawn, but must not drown what they are there for.
+ * Returns whether a process instance is an auxiliary layer, such as a failure detector, instead of the
+ * protocol's server or client. Its constant all-to-all heartbeats are drawn less prominently.
  */
 export function isAside(instance: InstanceName): boolean {
   return instance !== serverInstance && instance !== clientInstance;

@@ -2,8 +2,8 @@ import { lackingMajority } from '../../api/majorities.js';
 import type { QuorateApi, TabInfo } from '../../api/types.js';
 
 /**
- * Tabs that are here without a vote under the name of a voter who is gone, by that voter's id: a browser that has kept nothing, as in a private
- * window, comes back as another node.
+ * Finds non-voting tabs that have the name of an absent voter, keyed by that voter's id. A browser that has
+ * lost its storage, such as a private window, rejoins as a new node.
  */
 export function backAsNew(tabs: readonly TabInfo[], voters: readonly string[]): ReadonlyMap<string, TabInfo> {
   const free = tabs.filter(
@@ -18,7 +18,10 @@ export function backAsNew(tabs: readonly TabInfo[], voters: readonly string[]): 
   return back;
 }
 
-/** Gives those who came back as new nodes the votes of the old ones; where no majority is left, by starting anew with what is left. */
+/**
+ * Replaces absent voters with the new nodes under which they rejoined. If no majority remains, it first
+ * performs an unsafe recovery.
+ */
 export async function takeBack(quorate: QuorateApi, run: string | undefined): Promise<void> {
   const { tabs } = quorate.room();
   const status = quorate.status();
@@ -27,7 +30,7 @@ export async function takeBack(quorate: QuorateApi, run: string | undefined): Pr
   const next = status.voters.map((id) => back.get(id)?.id ?? id);
   if (lackingMajority(status, isHere) === null) return quorate.reconfigure(next, run);
   const { node } = await quorate.salvage(run);
-  // What goes on is another run: of this group, where there are groups.
+  // Unsafe recovery starts a new run. With groups, find the one that replaced this group's run.
   const anew = quorate.groups.list().find(({ voters }) => voters.includes(node));
   await quorate.reconfigure(next.filter(isHere), anew?.run);
 }

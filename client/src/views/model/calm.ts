@@ -4,7 +4,7 @@ function membersOf({ voters, incoming, learners }: Status): ReadonlySet<string> 
   return new Set([...voters, ...incoming, ...learners]);
 }
 
-/** Nodes of the run whose tabs are closed: nobody but their owners can bring them back. */
+/** Returns the run's members whose tabs are closed. They cannot be restarted remotely. */
 export function closedVoters(status: Status, tabs: readonly TabInfo[]): readonly TabInfo[] {
   const members = membersOf(status);
   return tabs.filter((tab) => tab.presence === 'crashed' && members.has(tab.id));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { labAt, localOf, newClock, startedAt, withPace } from './clock.js';
 
-test('a moment is found again, however often the lab has stood still since', () => {
+test('converts an early time correctly after hundreds of later pauses', () => {
   let clock = withPace(startedAt(newClock(), 0), 0, 1 / 20, false);
   const early = labAt(clock, 60_000);
   let nowMs = 120_000;

@@ -1,34 +1,44 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { MessageId, TraceEvent } from '@quorate/shared/trace';
 
-/** From `localMs` of this tab's clock on, lab time runs `rate` times as fast (0 while paused). */
+/**
+ * From `localMs` on this tab's clock onwards, cluster time advances at `rate` times real time (0 while
+ * paused).
+ */
 type Segment = { readonly localMs: number; readonly labMs: number; readonly rate: number };
 
 /**
- * The one clock that every panel shows. Events carry the wall clock of their machine; `offsets` brings it to this tab's
- * clock, and the segments (one for each change of pace) bring that to lab time.
+ * The clock that all panels share. Trace events carry the wall-clock time of their own machine. `offsets`
+ * converts that to this tab's clock, and `segments` (one per change of speed) converts this tab's clock to
+ * cluster time.
  */
 export type ViewClock = {
   readonly segments: readonly Segment[];
   readonly offsets: ReadonlyMap<NodeId, number>;
   readonly pace: number;
   readonly paused: boolean;
-  /** No node has told its pace yet. */
+  /** True until a node has reported the run's speed. */
   readonly isGuessed: boolean;
 };
 
-/** An hour of a class that is stopped and goes on again every second: without its past pace no moment could be found. */
+/**
+ * Maximum number of segments, enough for an hour with a pause or resume every second. Earlier times cannot be
+ * converted without their segments.
+ */
 const segmentsMax = 4_096;
-/** What is off by less is left as it was learnt from events that came at once. */
+/**
+ * Offset errors smaller than this are not corrected from message timings, because the estimate from live
+ * events is better.
+ */
 const muchMs = 300;
-/** A machine's clock that seems to have been set back by more than this is believed. */
+/** If a machine's offset grows by more than this many ms, its clock is assumed to have been set back. */
 const offsetResetMs = 5000;
 
 export function newClock(): ViewClock {
   return { segments: [], offsets: new Map(), pace: 1, paused: false, isGuessed: true };
 }
 
-/** Lab time at a moment of this tab's clock; may lie before the first event. */
+/** Converts a time on this tab's clock to cluster time. Times before the first event are extrapolated. */
 export function labAt(clock: ViewClock, localMs: number): number {
   const { segments } = clock;
   for (let i = segments.length - 1; i >= 0; i--) {
@@ -40,7 +50,10 @@ export function labAt(clock: ViewClock, localMs: number): number {
   return 0;
 }
 
-/** The moment of this tab's clock at which it was `labMs` first; may lie before the first event. */
+/**
+ * Returns the earliest time on this tab's clock at which the given cluster time was reached. Times before the
+ * first event are extrapolated.
+ */
 export function localOf({ segments }: ViewClock, labMs: number): number {
   const at = Math.max(
     0,
@@ -51,12 +64,15 @@ export function localOf({ segments }: ViewClock, labMs: number): number {
   return segment.localMs + (segment.rate === 0 ? 0 : (labMs - segment.labMs) / segment.rate);
 }
 
-/** The moment of this tab's clock at which an event of `node` happened. */
+/** Converts the wall-clock time of an event from `node` to this tab's clock. */
 export function localAt(clock: ViewClock, node: NodeId, wallMs: number): number {
   return wallMs + (clock.offsets.get(node) ?? 0);
 }
 
-/** Learns from a batch how far each machine's clock is off: the least delay seen is taken for none. */
+/**
+ * Updates each machine's clock offset from a batch of events, by assuming that the fastest event arrived with
+ * no delay.
+ */
 export function withOffsets(
   clock: ViewClock,
   events: readonly { readonly node: NodeId; readonly wallMs: number }[],
@@ -78,8 +94,8 @@ export function withOffsets(
 }
 
 /**
- * Learns the same from messages: none arrives before it was sent. So events of a machine that is gone, or told its past long afterwards, stand where
- * those of others want them, not where they were heard of.
+ * Corrects the clock offsets so that no message arrives before it was sent. This places the events of a
+ * machine that reported them late at their true time instead of their arrival time.
  */
 export function withMessages(clock: ViewClock, events: Iterable<TraceEvent>): ViewClock {
   const sent = new Map<MessageId, TraceEvent>();
@@ -98,23 +114,27 @@ export function withMessages(clock: ViewClock, events: Iterable<TraceEvent>): Vi
     if (ms < (least.get(link)?.ms ?? Number.POSITIVE_INFINITY)) least.set(link, { from, to, ms });
   }
   const offsets = new Map(clock.offsets);
-  // A machine may be known by one that is itself known by a third.
+  // Repeat, because one machine's offset may depend on another's through a chain of links.
   for (let round = 0; round < offsets.size; round++)
     for (const { from, to, ms } of least.values()) {
       const latest = (offsets.get(to) ?? 0) + ms;
-      // A clock that was set meanwhile would have answers come before what they answer, and each look move both further back.
+      // Skip a link with a negative round trip. It means that a clock was adjusted, and each pass would move
+      // both offsets further back.
       const isSteady = ms + (least.get(`${to} ${from}`)?.ms ?? 0) >= 0;
       if (isSteady && (offsets.get(from) ?? 0) > latest + muchMs) offsets.set(from, latest);
     }
   return { ...clock, offsets };
 }
 
-/** Starts lab time at `localMs`, at real time until a node tells its pace. */
+/**
+ * Starts cluster time at `localMs` unless it has already started. It runs at real time until a node reports
+ * the speed.
+ */
 export function startedAt(clock: ViewClock, localMs: number): ViewClock {
   return clock.segments.length > 0 ? clock : { ...clock, segments: [{ localMs, labMs: 0, rate: 1 }] };
 }
 
-/** The pace changes at `localMs`. A change that is older than the last one is ignored. */
+/** Records a change of speed at `localMs`. A change that is older than the latest one is ignored. */
 export function withPace(clock: ViewClock, localMs: number, pace: number, paused: boolean): ViewClock {
   const last = clock.segments.at(-1);
   if (!clock.isGuessed && clock.pace === pace && clock.paused === paused) return clock;

@@ -7,8 +7,8 @@ const commandOf = (line: string): unknown => {
   return parsed.ok ? parsed.command : parsed.problem;
 };
 
-describe('the command line', () => {
-  it('reads each command with values as JSON, or as text where they are none', () => {
+describe('parseCommand', () => {
+  it('parses each command, reading values as JSON and falling back to text', () => {
     expect(commandOf('put /class/a 42')).toEqual({ op: 'put', path: '/class/a', value: 42 });
     expect(commandOf('  PUT /a hello there ')).toEqual({ op: 'put', path: '/a', value: 'hello there' });
     expect(commandOf('put /a {"x": [1, 2]}')).toEqual({ op: 'put', path: '/a', value: { x: [1, 2] } });
@@ -19,7 +19,7 @@ describe('the command line', () => {
     expect(commandOf('cas /a 42 "four two"')).toEqual({ op: 'cas', path: '/a', from: 42, to: 'four two' });
   });
 
-  it('says what is wrong with a line that is no command', () => {
+  it('reports the specific problem with an invalid line', () => {
     expect(commandOf('')).toBe('empty');
     expect(commandOf('push /a 1')).toBe('unknown');
     expect(commandOf('put a 1')).toBe('path');
@@ -28,7 +28,7 @@ describe('the command line', () => {
     expect(commandOf('get /a /b')).toBe('extra');
   });
 
-  it('refuses numbers that would be kept as others, and no text that looks like one', () => {
+  it('rejects numbers that would lose precision, but accepts strings that contain them', () => {
     for (const typed of [
       '12345678901234567890',
       '[1, 0.12345678901234567890]',
@@ -51,7 +51,7 @@ describe('the command line', () => {
     for (const typed of kept) expect(commandOf(`put /a ${typed}`), typed).toMatchObject({ op: 'put' });
   });
 
-  it('writes values so that reading them gives the same', () => {
+  it('formats values so that parsing them returns the same value', () => {
     for (const value of ['text', '42', '', null, true, 3.5, [1, 'x'], { a: 1 }]) {
       expect(commandOf(`put /a ${valueText(value)}`)).toEqual({ op: 'put', path: '/a', value });
     }

@@ -2,7 +2,7 @@ import { readValue } from '@quorate/shared/store';
 import type { Command } from '../../api/types.js';
 import { keepsDigits } from './exact.js';
 
-/** Why a line is no command; the strings hold its sentence. */
+/** The reason why a line is not a valid command. Each value has a message in the UI strings. */
 export type CommandProblem = 'empty' | 'unknown' | 'path' | 'value' | 'cas' | 'extra' | 'number';
 
 export type Parsed =
@@ -12,15 +12,16 @@ export type Parsed =
 const problem = (which: CommandProblem): Parsed => ({ ok: false, problem: which });
 
 /**
- * Reads a line like `put /class/a 42`, `get /class/a`, `delete /class/a`, `cas /class/a 42 43`, `list /class`, `sync`. Values are
- * JSON where they parse as such, else text; a text with spaces for `cas` needs double quotes.
+ * Parses a command line such as `put /class/a 42`, `get /class/a`, `delete /class/a`, `cas /class/a 42 43`,
+ * `list /class` or `sync`. A value is parsed as JSON if possible and is otherwise a string. In `cas`, a
+ * string with spaces needs double quotes.
  */
 export function parseCommand(line: string): Parsed {
   const [, word = '', given = '', rest = ''] = /^\s*(\S*)\s*(\S*)\s*(.*?)\s*$/s.exec(line) ?? [];
   const op = word.toLowerCase();
   if (op === '') return problem('empty');
   if (!['put', 'get', 'delete', 'cas', 'list', 'sync'].includes(op)) return problem('unknown');
-  // It covers all paths, whichever it names.
+  // `sync` covers all paths, so its path is optional.
   const path = op === 'sync' && given === '' ? '/' : given;
   if (!path.startsWith('/')) return problem('path');
   switch (op) {
@@ -45,12 +46,15 @@ export function parseCommand(line: string): Parsed {
   }
 }
 
-/** What is no JSON is kept as it was typed. */
+/**
+ * Returns whether parsing the value as JSON would lose digits. Input that is not JSON stays a string and
+ * loses nothing.
+ */
 function isInexact(typed: string): boolean {
   return typeof readValue(typed) !== 'string' && !keepsDigits(typed);
 }
 
-/** Words, JSON texts in double quotes, and brackets kept whole. */
+/** Splits a text at whitespace, keeping quoted strings and bracketed values intact. */
 function split(text: string): readonly string[] {
   return text.match(/"(?:[^"\\]|\\.)*"|\[[^\]]*\]|\{[^}]*\}|\S+/g) ?? [];
 }

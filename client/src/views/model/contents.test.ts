@@ -8,18 +8,18 @@ const held = (...digests: readonly string[]): Contents =>
     return digest === undefined ? all : withContents(all, node, [[7, digest]]);
   }, new Map());
 
-test('who holds something else than most is apart, and who holds nothing there is not', () => {
+test('reports the nodes whose digest differs from the majority and ignores nodes without a digest', () => {
   expect([...apartAt(held('x', 'x', 'y', 'x'), nodes, 7)]).toEqual(['c']);
   expect([...apartAt(held('y', 'x', 'x'), nodes, 7)]).toEqual(['a']);
   expect(apartAt(held('x', 'x', 'x', 'x'), nodes, 7).size).toBe(0);
   expect(apartAt(held('x', 'x', 'y', 'x'), nodes, 8).size).toBe(0);
 });
 
-test('two equal sides are told apart all the same, by the first node', () => {
+test('breaks a tie between two equal groups in favour of the first node’s digest', () => {
   expect([...apartAt(held('x', 'y', 'y', 'x'), nodes, 7)]).toEqual(['b', 'c']);
 });
 
-test('a store that differs goes on to where its next entries are told together', () => {
+test('keeps reporting a divergent store at later indexes until the node reports a new digest', () => {
   const all = held('x', 'x', 'y', 'x');
   expect([...apartAfter(all, nodes, 9)]).toEqual(['c']);
   const others = ['a', 'b'].reduce((so, node) => withContents(so, node, [[8, 'z']]), all);
@@ -29,14 +29,14 @@ test('a store that differs goes on to where its next entries are told together',
   expect(apartAfter(all, nodes, 6).size).toBe(0);
 });
 
-test('the first place at which somebody is apart is found, in whatever order it was told', () => {
+test('finds the first divergent position regardless of the order of reports', () => {
   const later = withContents(held('x', 'x', 'y', 'x'), 'b', [[3, 'p']]);
   expect(firstApart(later, nodes)).toEqual({ place: 7, nodes: ['c'] });
   expect(firstApart(withContents(later, 'a', [[3, 'q']]), nodes)).toEqual({ place: 3, nodes: ['b'] });
   expect(firstApart(held('x', 'x'), nodes)).toBeNull();
 });
 
-test('what is told again changes nothing, and the oldest places are forgotten', () => {
+test('returns the same object for a repeated digest and evicts the oldest positions', () => {
   const all = held('x');
   expect(withContents(all, 'a', [[7, 'x']])).toBe(all);
   const many = Array.from({ length: placesMax }, (_, i) => [100 + i, 'z'] as const);

@@ -1,12 +1,15 @@
 import type { NodeId } from '@quorate/shared/core';
 
-/** Each node's digest at each place: of its store after an entry, or of its batch at a sequence number. */
+/**
+ * Each node's digest at each position: of its store after a log entry, or of its PBFT batch at a sequence
+ * number.
+ */
 export type Contents = ReadonlyMap<NodeId, ReadonlyMap<number, string>>;
 
-/** Places of a node that are remembered, those told last: more than any screen has columns. */
+/** Number of recent digests kept per node, which is more than any screen displays. */
 export const placesMax = 128;
 
-/** With what one node tells; the very same object where it is nothing new. */
+/** Adds the digests that a node has reported. Returns the same object if none is new. */
 export function withContents(
   all: Contents,
   node: NodeId,
@@ -24,7 +27,9 @@ export function withContents(
   return new Map(all).set(node, next);
 }
 
-/** Without what one node has told of some places; the very same object where it has told nothing of them. */
+/**
+ * Removes a node's digests at the positions that match `isGone`. Returns the same object if there are none.
+ */
 export function withoutPlaces(all: Contents, node: NodeId, isGone: (place: number) => boolean): Contents {
   const known = all.get(node);
   if (known === undefined || ![...known.keys()].some(isGone)) return all;
@@ -34,8 +39,8 @@ export function withoutPlaces(all: Contents, node: NodeId, isGone: (place: numbe
 const nobody: ReadonlySet<NodeId> = new Set();
 
 /**
- * The nodes that hold something else at a place than most; where no side is larger, something else than the first one. Null where
- * fewer than two have told what they hold.
+ * Returns the nodes whose digest at a position differs from the most common one, or from the first one in a
+ * tie. Returns null if fewer than two nodes have reported a digest there.
  */
 function sidesAt(contents: Contents, nodes: readonly NodeId[], place: number): ReadonlySet<NodeId> | null {
   const sides = new Map<string, NodeId[]>();
@@ -53,8 +58,8 @@ export function apartAt(contents: Contents, nodes: readonly NodeId[], place: num
 }
 
 /**
- * The same of stores. Entries that are applied together are told by the last of them: a store goes on to differ, or not, until
- * its node tells of it again.
+ * Returns the nodes whose store differs from the majority's at a log index. A batch of entries reports only
+ * its last digest, so the latest comparable digest at or before the index is used.
  */
 export function apartAfter(contents: Contents, nodes: readonly NodeId[], index: number): ReadonlySet<NodeId> {
   const isApart = (node: NodeId): boolean => {
@@ -68,7 +73,10 @@ export function apartAfter(contents: Contents, nodes: readonly NodeId[], index: 
   return new Set(nodes.filter(isApart));
 }
 
-/** The first place that is remembered at which somebody is apart, and who; null where all hold the same. */
+/**
+ * Returns the first known position at which the nodes' digests differ, with the nodes in the minority.
+ * Returns null if all agree.
+ */
 export function firstApart(
   contents: Contents,
   nodes: readonly NodeId[],

@@ -1,37 +1,42 @@
 import { clientInstance, type NodeId, serverInstance } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 
-/** What one command costs all nodes together. */
+/** The total cost of one command across all nodes. */
 export type Cost = {
-  /** Between two nodes, until it is answered, and their bytes. */
+  /** The number and total size of the messages sent between nodes until the command is answered. */
   readonly messages: number;
   readonly bytes: number;
-  /** Each durable by itself. */
+  /** The number of separate durable writes. */
   readonly writes: number;
-  /** The longest chain of messages that wait for each other, from the request to its answer. */
+  /** The number of message delays: the longest causal chain of messages from the request to its response. */
   readonly delays: number;
 };
 
 type Message = { readonly id: string; readonly depth: number; readonly bytes: number };
-/** A command, by what came of it. */
+/** The messages and progress attributed to one command. */
 type Command = {
   readonly sent: Message[];
-  /** Those that came to its client. */
+  /** The ids of the responses that reached the command's client. */
   readonly answers: Set<string>;
-  /** After so many messages, one waiting for the other, its first node applied it, and the client there had an answer from another one. */
+  /**
+   * The number of message delays until the first node applied the command, and until the client received a
+   * response from another node.
+   */
   appliedAfter: number | null;
   answeredAfter: number | null;
 };
-/** What an instance does, and since when; a command's business, or none. */
+/**
+ * The current processing step of a process instance: its start time and the command that caused it, if any.
+ */
 type Step = { readonly atMs: number; readonly command: Command | null; readonly depth: number };
 
-/** All that a node does at once shares its time, but for the little that it takes. Lab ms. */
+/** Events of one node within this many ms of cluster time belong to the same processing step. */
 const stepMs = 0.5;
 
 /**
- * What a command cost in the median of these, of which each was given to `node` once the one before it was answered; `isElsewhere`: another node leads.
- * Only what came of them counts, message by message, so that heartbeats stay apart. Null where events are missing, or follow each other too fast
- * to find so many commands in them.
+ * Computes the median cost of `asked` commands that were submitted to `node` one after another.
+ * `isViaFollower` means that another node is the leader. Only messages caused by a command count, which
+ * excludes heartbeats. Returns null if the trace has gaps or the commands cannot be separated.
  */
 export function costOf(
   events: readonly TraceEvent[],
@@ -44,13 +49,16 @@ export function costOf(
   const commands: Command[] = [];
   const messages = new Map<string, Step>();
   const steps = new Map<string, Step>();
-  /** The last that an instance had to do with a command: its writes are for that. */
+  /**
+   * The last step of each instance that belonged to a command. Its disk writes are attributed to that
+   * command.
+   */
   const busy = new Map<string, Step>();
   const begin = (at: string, step: Step): void => {
     steps.set(at, step);
     if (step.command !== null) busy.set(at, step);
   };
-  // Effects come after their causes by this clock.
+  // Sorting by the logical clock puts every cause before its effects.
   for (const event of events.toSorted((a, b) => a.clock - b.clock || a.seq - b.seq)) {
     const { instance, atMs } = event;
     const at = `${event.node} ${instance}`;
@@ -58,7 +66,7 @@ export function costOf(
     if (event.type === 'timerFired') begin(at, idle);
     else if (event.type === 'persisted') {
       const before = busy.get(at);
-      // Where the last command is done, and was asked for here, it is the next one that begins with a write.
+      // At the submitting node, a write after the previous command has been applied starts the next command.
       const isNext = at === askedAt && before?.command?.appliedAfter !== null;
       if (before === undefined || isNext) steps.delete(at);
       else begin(at, { ...before, atMs });
@@ -76,7 +84,8 @@ export function costOf(
       if (step?.command) step.command.appliedAfter ??= step.depth;
     } else if (event.type === 'sent') {
       const under = steps.get(at);
-      // Nothing has just come that this node could answer: somebody has asked here. At others it is only late, as what is signed first.
+      // At the submitting node, a message without a recent trigger starts a new command. At other nodes such
+      // a message was only delayed, for example by signing.
       if (at === askedAt && (under === undefined || atMs - under.atMs > stepMs)) {
         const before = busy.get(at);
         if (before?.command?.appliedAfter === null) begin(at, { ...before, atMs });
@@ -98,7 +107,7 @@ function medianOf(commands: readonly Command[], asked: number, writes: number): 
   const answered = commands.flatMap(({ sent, answers, appliedAfter, answeredAfter }) => {
     const delays = answeredAfter ?? appliedAfter;
     if (delays === null) return [];
-    // What goes out together with an answer tells others.
+    // Messages at the same depth as the response only notify other nodes, so they do not count.
     const before = answers.size > 0 ? delays - 1 : delays;
     return [{ delays, sent: sent.filter(({ id, depth }) => depth <= before || answers.has(id)) }];
   });

@@ -21,30 +21,30 @@ function delivery(sequence: number, isRecovered = false) {
   return { type: 'delivery', ...where, origin: 'a', incarnation: 1, sequence, ...told } as const;
 }
 
-describe('two orders of delivery', () => {
-  it('are equal: nothing has moved, nothing is missing', () => {
+describe('compareDeliveryOrders', () => {
+  it('reports nothing moved or missing for equal orders', () => {
     expect(compareOrders(column(1, 2, 3), column(1, 2, 3))).toEqual({ moved: new Set(), missing: [] });
   });
 
-  it('are equal if a node only delivers messages again after a restart', () => {
+  it('ignores messages that a node delivers again after a restart', () => {
     const [restarted, other] = [column(1, 2, 1, 2, 3), column(1, 2, 3)];
     const reference = referenceOf([restarted, other]);
     for (const own of [restarted, other])
       expect(compareOrders(own, reference)).toEqual({ moved: new Set(), missing: [] });
   });
 
-  it('differ by the fewest that would have to move', () => {
+  it('marks the fewest messages that would have to move', () => {
     const { moved } = compareOrders(column(1, 2, 9, 3, 4), column(1, 2, 3, 4, 9));
     expect([...moved]).toEqual(['9']);
   });
 
-  it('what is missing is no other order, nor is what only one has', () => {
+  it('does not count missing or extra messages as reordered', () => {
     const { moved, missing } = compareOrders(column(1, 3, 7), column(1, 2, 3));
     expect(moved.size).toBe(0);
     expect(missing.map(({ id }) => id)).toEqual(['2']);
   });
 
-  it('without what has moved, what is left stands in the same order', () => {
+  it('leaves both orders equal once the moved messages are removed', () => {
     const orders = fc.uniqueArray(fc.nat(30), { maxLength: 20 });
     fc.assert(
       fc.property(orders, orders, (here, there) => {
@@ -57,18 +57,18 @@ describe('two orders of delivery', () => {
     );
   });
 
-  it('are compared with the order that most nodes share', () => {
+  it('uses the order that most nodes share as the reference', () => {
     expect(referenceOf([column(2, 1), column(1, 2), column(1, 2)])).toEqual(column(1, 2));
   });
 
-  it('are held against the longest', () => {
+  it('uses the longest order as the reference', () => {
     expect(referenceOf([column(1), column(2, 3), column(4, 5)])).toEqual(column(2, 3));
     expect(referenceOf([])).toEqual([]);
   });
 });
 
-describe('the deliveries of a node', () => {
-  it('stand in their order, and what it tells again after a restart once', () => {
+describe('withDelivery', () => {
+  it('keeps deliveries in order and ignores duplicates recovered after a restart', () => {
     let all = withDelivery(new Map(), delivery(1));
     all = withDelivery(all, delivery(2));
     all = withDelivery(all, delivery(1, true));
@@ -76,7 +76,7 @@ describe('the deliveries of a node', () => {
     expect(all.get('n')?.shown.map(({ id }) => id)).toEqual(['a/1/1', 'a/1/2', 'a/1/3']);
   });
 
-  it('are bounded, and count those that are not shown', () => {
+  it('evicts the oldest deliveries above the limit and counts them', () => {
     let all = withDelivery(new Map(), delivery(1));
     for (let i = 2; i <= deliveriesMax + 5; i++) all = withDelivery(all, delivery(i));
     expect(all.get('n')?.before).toBe(5);

@@ -1,27 +1,27 @@
 import { broadcastName, type NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 
-/** One broadcast as one node delivered it. */
+/** One delivery of a broadcast message by one node. */
 export type Delivered = {
   readonly id: string;
   readonly origin: NodeId;
   readonly preview: string;
-  /** The life of the node that delivered it. */
+  /** The incarnation of the node when it delivered the message. */
   readonly life: number;
 };
 
-/** Each node's deliveries in its order: the newest ones, and how many there were before. */
+/** Each node's most recent deliveries in order, with the number of earlier ones that were evicted. */
 export type Deliveries = ReadonlyMap<
   NodeId,
   { readonly before: number; readonly shown: readonly Delivered[] }
 >;
 
-/** Deliveries that are kept of each node. */
+/** Maximum number of deliveries kept per node. */
 export const deliveriesMax = 200;
 
 /**
- * With one more; a node that has come back tells once more what it had delivered, which is no second delivery. What it had
- * delivered in an earlier life may come late, and stood before.
+ * Adds a delivery. A restarted node reports its recovered deliveries again, and these are ignored as
+ * duplicates. A late report from an earlier incarnation is inserted before the newer deliveries.
  */
 export function withDelivery(all: Deliveries, event: TraceEvent & { readonly type: 'delivery' }): Deliveries {
   const { node, origin, preview, life } = event;
@@ -36,11 +36,11 @@ export function withDelivery(all: Deliveries, event: TraceEvent & { readonly typ
   return new Map(all).set(node, next);
 }
 
-/** How one node's order compares with another's. */
+/** The differences between a node's delivery order and a reference order. */
 export type Compared = {
-  /** Delivered in another order than there: the fewest that would have to move. */
+  /** The smallest set of messages that would have to move to match the reference order. */
   readonly moved: ReadonlySet<string>;
-  /** Delivered there, and here not, in the order of there. */
+  /** The messages in the reference that this node has not delivered, in the reference's order. */
   readonly missing: readonly Delivered[];
 };
 
@@ -64,9 +64,9 @@ export function compareOrders(own: readonly Delivered[], reference: readonly Del
   return { moved, missing: reference.filter(({ id }) => !here.has(id)) };
 }
 
-/** The positions of a longest rising subsequence, the first such where there are several. */
+/** Returns the indexes of a longest strictly increasing subsequence. */
 function longestRising(numbers: readonly number[]): ReadonlySet<number> {
-  /** At each length, where the subsequence of that length with the lowest end ends. */
+  /** For each length, the index of the smallest value that ends a subsequence of that length. */
   const ends: number[] = [];
   const before: (number | undefined)[] = [];
   numbers.forEach((number, i) => {

@@ -9,7 +9,7 @@ const statement = (body: SignedEvidence['statements'][0]['says']['body']) => ({
   says: { instance: 'server', statement: 'pre-prepare', body },
 });
 
-test('the two statements stand field by field beside each other, what differs marked', () => {
+test('compares two signed statements field by field and marks the differences', () => {
   const both = {
     kind: 'signed',
     run: 'r',
@@ -27,7 +27,7 @@ test('the two statements stand field by field beside each other, what differs ma
   ]);
 });
 
-test('unsigned words are what each was told', () => {
+test('shows unsigned claims as one row with what each node received', () => {
   const hearings = [
     { by: 'b', what: 'x' },
     { by: 'c', what: 'y' },
@@ -36,7 +36,7 @@ test('unsigned words are what each was told', () => {
   expect(rows).toEqual([{ name: '', values: ['x', 'y'], differs: true }]);
 });
 
-test('those that signatures prove to lie are counted once each, and others’ word against a node beside them is not', () => {
+test('lists each accused node once and ignores unsigned claims when there is signed evidence', () => {
   const word = { kind: 'unsigned', run: 'r', slot: 'vote 3', atMs: 0 } as const;
   const hearings = [
     { by: 'b', what: 'x' },
@@ -59,7 +59,7 @@ test('those that signatures prove to lie are counted once each, and others’ wo
   expect(accusedOf([against('a'), signed, signed])).toEqual({ kind: 'signed', nodes: ['e'] });
 });
 
-test('a slot has a kind and its numbers', () => {
+test('parses an evidence slot into its kind and numbers', () => {
   expect(placeOf('pre-prepare 2/17')).toEqual({ kind: 'pre-prepare', a: 2, b: 17 });
   expect(placeOf('vote 3')).toEqual({ kind: 'vote', a: 3, b: 0 });
 });

@@ -1,13 +1,19 @@
 import type { Evidence, Json } from '../../api/types.js';
 
-/** One line of the two statements, beside each other: `differs` where they say different things. */
+/**
+ * One field of two conflicting messages, for display side by side. `differs` is true if the values are
+ * different.
+ */
 export type EvidenceRow = {
   readonly name: string;
   readonly values: readonly [string, string];
   readonly differs: boolean;
 };
 
-/** The nodes that these speak of, each once: those proved by signatures alone, where there are any. */
+/**
+ * Returns the distinct nodes that the evidence accuses. If there is any signed evidence, unsigned claims are
+ * ignored.
+ */
 export function accusedOf(pieces: readonly Evidence[]): {
   readonly kind: Evidence['kind'];
   readonly nodes: readonly string[];
@@ -17,7 +23,7 @@ export function accusedOf(pieces: readonly Evidence[]): {
   return { kind, nodes: [...new Set(senders)] };
 }
 
-/** The two statements, field by field; of unsigned words there is one. */
+/** Compares two conflicting messages field by field. Unsigned claims yield a single row. */
 export function rowsOf(evidence: Evidence): readonly EvidenceRow[] {
   if (evidence.kind === 'unsigned') {
     const [first, second] = evidence.hearings;
@@ -28,7 +34,7 @@ export function rowsOf(evidence: Evidence): readonly EvidenceRow[] {
   return [...names].map((name) => row(name, textOf(first?.[name]), textOf(second?.[name])));
 }
 
-/** The kind of a slot, and its numbers; 0 where it has none. */
+/** Parses an evidence slot of the form `kind a/b` into its kind and numbers. A missing number is 0. */
 export function placeOf(slot: string): { readonly kind: string; readonly a: number; readonly b: number } {
   const [kind = slot, numbers = ''] = slot.split(' ');
   const [a = 0, b = 0] = numbers.split('/').map(Number);

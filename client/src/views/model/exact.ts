@@ -1,13 +1,16 @@
 const texts = /"(?:[^"\\]|\\.)*"/g;
 const numbers = /-?\d+(?:\.\d+)?(?:e[+-]?\d+)?/gi;
 
-/** Whether each number in a JSON text keeps all of its digits: beyond sixteen, some are lost without a word. */
+/**
+ * Returns whether every number in a JSON text survives parsing exactly. Digits beyond about the sixteenth are
+ * silently lost.
+ */
 export function keepsDigits(json: string): boolean {
   const literals = json.replaceAll(texts, '').match(numbers) ?? [];
   return literals.every((literal) => digitsOf(literal) === digitsOf(String(Number(literal))));
 }
 
-/** A number's digits without zeros around them, and the place of the last one. */
+/** Normalises a number literal to its significant digits and an exponent. */
 function digitsOf(literal: string): string | null {
   const [, whole, fraction = '', exponent = '0'] =
     /^-?(\d+)(?:\.(\d+))?(?:e([+-]?\d+))?$/i.exec(literal) ?? [];

@@ -10,7 +10,7 @@ const shown = (...faults: readonly FaultInput[]): readonly string[] =>
       : `clock ${line.fault.node}`,
   );
 
-test('a partition is one line, and one for the clients of each side', () => {
+test('groups a partition into one line for the voters and one for each side’s clients', () => {
   expect(shown(...partition(['a', 'b'], ['c', 'd', 'e'], ['v', 'w', 'x', 'y', 'z']))).toEqual([
     'cut ab ↔ cde 12',
     'cut vwy → ab 6',
@@ -18,7 +18,7 @@ test('a partition is one line, and one for the clients of each side', () => {
   ]);
 });
 
-test('faults of another kind, strength or direction stand apart', () => {
+test('keeps faults of a different kind, strength or direction on separate lines', () => {
   expect(
     shown(
       { kind: 'delay', from: 'a', to: '*', ms: 10 },

@@ -1,7 +1,10 @@
 import type { ClockFault, LinkFault } from '@quorate/shared/faults';
 import type { ActiveFault } from '../app.js';
 
-/** Link faults of one kind and strength, from each of some nodes to each of others; `isBoth`: and back. */
+/**
+ * A set of identical link faults from every node in `from` to every node in `to`, and in reverse if
+ * `isBidirectional`.
+ */
 export type LinkLine = {
   readonly ids: readonly string[];
   readonly fault: LinkFault;
@@ -12,7 +15,10 @@ export type LinkLine = {
 };
 export type ClockLine = { readonly ids: readonly string[]; readonly fault: ClockFault };
 
-/** Faults as people set them: a partition is one line, though it cuts many links. */
+/**
+ * Groups the active faults into lines for display, so that a partition is one line although it cuts many
+ * links.
+ */
 export function faultLines(faults: readonly ActiveFault[]): readonly (LinkLine | ClockLine)[] {
   const clocks: ClockLine[] = [];
   let lines: readonly LinkLine[] = [];
@@ -28,7 +34,7 @@ export function faultLines(faults: readonly ActiveFault[]): readonly (LinkLine |
   return [...lines, ...clocks];
 }
 
-/** Each line joined with the first before it that it can be one with. */
+/** Merges each line into the first earlier line that is compatible with it. */
 function joined(
   lines: readonly LinkLine[],
   join: (a: LinkLine, b: LinkLine) => LinkLine | null,

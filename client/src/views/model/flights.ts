@@ -2,26 +2,32 @@ import type { NodeId } from '@quorate/shared/core';
 import type { LossReason, MessageId, TouchedBy, TraceEvent } from '@quorate/shared/trace';
 import { type Flight, flightsMax, landedMax, type ViewState } from './state.js';
 
-/** A message that nothing was heard of for so long is forgotten: the events that end it were left out. */
+/**
+ * A message with no trace events for this many ms is discarded, on the assumption that its final event was
+ * dropped.
+ */
 const forgottenAfterMs = 8000;
 
 /**
- * Until the receiver has told of it, a message is between two machines, which takes it no second, in slow motion and in a
- * pause neither: what takes longer has got lost, or the event that ends it was left out.
+ * Maximum real time between a message's sending and its receiver's report, in ms. The physical transfer takes
+ * under a second even in slow motion, so a longer wait means that the message or its event was lost.
  */
 const flyingMaxMs = 2500;
 
-/** Faults that touched one message, as marks beside it: more would not be told apart. */
+/** Maximum number of faults recorded per message. More markers would be illegible. */
 const touchesMax = 16;
 
 type Of<T extends TraceEvent['type']> = TraceEvent & { readonly type: T };
 
-/** The messages of one batch: what starts, waits, ends. Copies the state's collections once. */
+/**
+ * Tracks the messages that are sent, queued, delivered or lost during one batch of trace events. It copies
+ * the state's collections once per batch.
+ */
 export class Flights {
   readonly #flights: Map<MessageId, Flight>;
   readonly #landed: Flight[] = [];
   readonly #before: readonly Flight[];
-  /** Those that have ended lately; null until it matters. */
+  /** The ids of recently completed messages, computed on first use. */
   #ended: Set<MessageId> | null = null;
 
   constructor(state: ViewState) {
@@ -48,7 +54,7 @@ export class Flights {
     this.#flights.set(id, { ...base, instance, end: 'waiting', endMs: dueMs });
   }
 
-  /** At real time its receiver may be the first to tell of it. */
+  /** Records a delivery. At real-time speed, the receiver's report can arrive before the sender's. */
   delivered(event: Of<'delivered'>, atMs: number, nowMs: number): void {
     if (this.#hasEnded(event.message)) return;
     this.arrived(event, atMs, atMs, nowMs);
@@ -65,7 +71,7 @@ export class Flights {
     if (flight === undefined) return;
     this.#flights.delete(id);
     this.#ended?.add(id);
-    // Two machines' clocks agree to a millisecond at best; a message never lands before it was sent.
+    // Clocks on two machines agree only to about a millisecond, so clamp the end time to the send time.
     this.#landed.push({ ...flight, end, reason, endMs: Math.max(atMs, flight.sentMs) });
   }
 
@@ -75,7 +81,7 @@ export class Flights {
     this.#flights.set(id, { ...flight, touched: [...flight.touched, by] });
   }
 
-  /** Messages that waited in the inbox of a node that crashed are gone with it. */
+  /** Marks the messages queued at a crashed node as lost. */
   inboxLost(node: NodeId, atMs: number): void {
     for (const flight of this.#flights.values()) {
       if (flight.to === node && flight.end === 'waiting') this.ended(flight.id, 'lost', atMs, 'crashed');
@@ -88,7 +94,7 @@ export class Flights {
       const tooMany = this.#flights.size > flightsMax;
       const isOld = !paused && nowMs - flight.seenMs > forgottenAfterMs;
       if (!tooMany && !isOld) break;
-      // In slow motion a message may wait long; one that is overdue will not be heard of again.
+      // In slow motion a message can be queued for a long time, so discard it only once it is overdue.
       const isDue = flight.endMs === null || flight.endMs < labMs;
       if (tooMany || isDue) this.#flights.delete(id);
     }
@@ -98,7 +104,7 @@ export class Flights {
   }
 }
 
-/** True when some message is still shown of which nothing will be heard any more. */
+/** Returns whether any in-flight message has exceeded `maxTransitMs` and should be discarded. */
 export function hasGone(flights: ReadonlyMap<MessageId, Flight>, nowMs: number): boolean {
   for (const flight of flights.values()) if (isGone(flight, nowMs)) return true;
   return false;

@@ -1,6 +1,6 @@
 export type Point = { readonly x: number; readonly y: number };
 
-/** A place on the ring, where its label stands, and how wide the label may be. */
+/** A node's position in the ring, with the side and maximum width of its label. */
 export type Place = Point & {
   readonly label: 'below' | 'above' | 'left' | 'right';
   readonly room: number;
@@ -10,26 +10,35 @@ export type Ring = {
   readonly width: number;
   readonly height: number;
   readonly fontPx: number;
-  /** Radius of a disc. */
+  /** The radius of a node's disc. */
   readonly disc: number;
-  /** Too many nodes to say more than their names. */
+  /** True if there is room only for the nodes' names, without their states. */
   readonly isCrowded: boolean;
-  /** Centres, in the order of the nodes; the first stands at the top, the rest follow clockwise. */
+  /** The nodes' positions in order, clockwise from the top. */
   readonly places: readonly Place[];
 };
 
-/** Up to so many nodes have room for their states. */
+/** Maximum number of nodes for which labels include the node's state. */
 const roomyMax = 9;
-/** Lengths in units of the text's size: a label of two lines, the room one gets at least, and the largest disc. */
+/**
+ * Sizes in em: the height of a two-line label, the minimum and maximum label widths, and the maximum disc
+ * radius.
+ */
 const labelHeightEm = 2.7;
 export const labelWidthEm = 5.6;
 const labelMostEm = 18;
 export const discMostEm = 3.4;
 const discLeastPx = 8;
-/** In units of a disc's radius: the timer's arc, the mark of the one chosen, and the crown's tip lie so far out. */
+/**
+ * The extent of the timer arc and selection ring, and of the leader's crown, as multiples of the disc's
+ * radius.
+ */
 export const outerShare = 1.34;
 export const crownShare = 1.85;
-/** Between neighbours' centres, in the same units: what travels needs a way, and more where the names below leave no other. */
+/**
+ * Minimum distance between neighbouring centres in disc radii, which leaves room for message markers. A
+ * rotated ring needs more, because its labels sit between the discs.
+ */
 const apartShare = 2.9;
 const apartTurnedShare = 3.8;
 export const gapPx = 8;
@@ -42,16 +51,16 @@ export type Box = {
 };
 
 /**
- * How a label's text is aligned. For the attribute, not for a class: Chromium may keep the alignment of a class that a group no
- * longer has, and a name then lies across its disc.
+ * The `text-anchor` attribute for each label side. A CSS class would not work: Chromium can keep the
+ * alignment of a removed class, which draws the name across its disc.
  */
 export const labelAnchors = { left: 'end', right: 'start', above: 'middle', below: 'middle' } as const;
 
 const nobody: ReadonlySet<number> = new Set();
 
 /**
- * Places `count` discs on an ellipse, as large as their labels allow; all lengths in CSS pixels. Anybody may come to wear a
- * crown, so there is a place for each; but only those of `crowned` keep a label short.
+ * Lays out `count` node discs on an ellipse, as large as their labels allow. Lengths are in CSS pixels. Every
+ * disc gets space for a leader's crown, but only those in `crowned` limit the width of neighbouring labels.
  */
 export function ringOf(
   count: number,
@@ -81,14 +90,18 @@ export function ringOf(
 
 type Area = { readonly width: number; readonly height: number; readonly fontPx: number };
 /**
- * Where names stand: below their discs but for the first, whose links would cross it, or beside them; below each disc; or below each of a ring that is
- * turned by half a step, so that two stand in a row and four in a square.
+ * The placement of labels:
+ * - `below`: below each disc, except the top one, whose links would cross its label.
+ * - `beside`: beside each disc.
+ * - `each-below`: below every disc.
+ * - `turned`: below every disc, with the ring rotated by half a step so that two nodes form a row and four a
+ *   square.
  */
 type Labels = 'below' | 'beside' | 'each-below' | 'turned';
 type Layout = Area & { readonly labels: Labels };
 const ringLabels = ['below', 'beside'] as const;
 
-/** The largest ellipse whose discs and labels stay inside. */
+/** Places the nodes on the largest ellipse that keeps their discs and labels inside the area. */
 function placed(count: number, disc: number, layout: Layout): readonly Place[] {
   const { width, height, fontPx, labels } = layout;
   const outer = disc * outerShare + gapPx;
@@ -125,13 +138,13 @@ function labelSide(cos: number, sin: number, labels: Labels): Place['label'] {
   return cos < -0.01 ? 'left' : 'right';
 }
 
-/** True when no label touches anything or leaves the area, and no disc crowds another. */
+/** Returns whether all labels are inside the area and overlap nothing, and the discs are far enough apart. */
 function fits(places: readonly Place[], disc: number, area: Area, apart: number): boolean {
   if (places.length > 1 && nearest(places) < apart) return false;
   return places.every((place) => isClear(place, places, disc, area));
 }
 
-/** True when the label of `place` touches no other disc, crown or label, and stays inside. */
+/** Returns whether the label of `place` is inside the area and overlaps no other disc, crown or label. */
 function isClear(
   place: Place,
   places: readonly Place[],
@@ -155,7 +168,7 @@ function isClear(
   });
 }
 
-/** Where a label's two lines stand. */
+/** Returns the bounding box of a node's two-line label. */
 export function labelBox(place: Place, disc: number, fontPx: number): Box {
   const outer = disc * outerShare + gapPx;
   const tall = labelHeightEm * fontPx;
@@ -167,7 +180,7 @@ export function labelBox(place: Place, disc: number, fontPx: number): Box {
   return { left, right: left + place.room, top: place.y - tall / 2, bottom: place.y + tall / 2 };
 }
 
-/** True when a box covers no disc and none of the words that stand beside one. */
+/** Returns whether a box overlaps no disc and no label. */
 export function isFreeOf(ring: Ring, box: Box): boolean {
   const least = labelWidthEm * ring.fontPx;
   return ring.places.every((place) => {
@@ -176,12 +189,12 @@ export function isFreeOf(ring: Ring, box: Box): boolean {
   });
 }
 
-/** How far from its disc's centre a label begins. */
+/** Returns the distance from a disc's centre to the start of its label. */
 export function labelOffset(disc: number): number {
   return disc * outerShare + gapPx;
 }
 
-/** A label may be as wide as what stands around it allows. */
+/** Widens each label as far as its surroundings allow. */
 function withRoom(
   places: readonly Place[],
   disc: number,
@@ -197,7 +210,7 @@ function withRoom(
   });
 }
 
-/** Many nodes: names alone, beside their discs. */
+/** Lays out a ring for many nodes, with only a name beside each disc. */
 export function crowdedRing(count: number, width: number, height: number, fontPx: number): Ring {
   const perNode = (Math.min(width, height * 1.5) * 1.25) / Math.max(5, count);
   const most = Math.max(8, Math.min(discMostEm * fontPx, height * 0.105, perNode * 0.5));
@@ -216,7 +229,7 @@ export function crowdedRing(count: number, width: number, height: number, fontPx
   return { width, height, fontPx, disc, isCrowded: true, places };
 }
 
-/** Discs alone, without labels: their centres on the largest ellipse. */
+/** Returns the centres of unlabelled discs on the largest ellipse that fits. */
 export function bareRing(count: number, width: number, height: number, disc: number): readonly Point[] {
   const [radiusX, radiusY] = [Math.max(0, width / 2 - disc * 1.3), Math.max(0, height / 2 - disc * 1.3)];
   const [centreX, centreY] = [width / 2, height / 2];
@@ -228,7 +241,7 @@ export function bareRing(count: number, width: number, height: number, disc: num
   }));
 }
 
-/** The least distance between neighbours on the ring. */
+/** Returns the smallest distance between neighbours on the ring. */
 function nearest(places: readonly Point[]): number {
   const distances = places.map((place, i) => {
     const next = places[(i + 1) % places.length] ?? place;
@@ -247,13 +260,13 @@ function distanceTo(box: Box, point: Point): number {
   return Math.hypot(x, y);
 }
 
-/** The point at `share` (0..1) of the way between the rims of two discs. */
+/** Returns the point at the fraction `share` (0 to 1) of the way between the rims of two discs. */
 export function along(from: Point, to: Point, rim: number, share: number): Point {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   return towards(from, to, rim + Math.max(0, length - 2 * rim) * share);
 }
 
-/** The point at distance `radius` from `from` in the direction of `to`. */
+/** Returns the point at distance `radius` from `from` in the direction of `to`. */
 export function towards(from: Point, to: Point, radius: number): Point {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   if (length === 0) return from;

@@ -8,10 +8,13 @@ import {
   type Ring,
 } from './geometry.js';
 
-/** A name's single line, in units of the text's size. */
+/** The height of a one-line name, in em. */
 const nameEm = 1.5;
 
-/** Rows of discs with their names alone below them, as large as they can be: where a narrow box leaves no room for a ring. */
+/**
+ * Lays out node discs in rows, as large as possible and with only their names below. Used where a box is too
+ * narrow for a ring.
+ */
 export function gridOf(count: number, width: number, height: number, fontPx: number): Ring {
   const discIn = (columns: number): number => {
     const rows = Math.ceil(count / columns);

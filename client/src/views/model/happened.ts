@@ -3,21 +3,26 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import type { SlotNews } from './slot-news.js';
 import { type Happening, happenedMax, type ViewState } from './state.js';
 
-/** Events that each instance of a node tells for itself. */
+/** The event types that every process instance of a node emits separately. */
 const lifeEvents: ReadonlySet<TraceEvent['type']> = new Set(['role', 'started', 'stopped']);
 
 type Said = Omit<Happening, 'key' | 'count' | 'lastMs'>;
 
-/** How far back, in sentences and in real time, a repetition is looked for: beyond, it is said anew. */
+/**
+ * A repeated event is merged only with one of the last few log items, and only within this much real time.
+ */
 const repeatsWithin = 6;
 const repeatsWithinMs = 1500;
-/** By how much a node's time can be taken for earlier than it was told before. Lab ms. */
+/** The largest amount by which a revised clock offset can move a node's events backwards, in cluster ms. */
 const clockErrorMs = 2_000;
 
-/** Roles of those who wait for a leader: why they do is a note of the protocol's. */
+/** The roles of nodes that wait for a leader. The protocol explains the reason in a separate note. */
 const waiting: ReadonlySet<string> = new Set(['follower', 'view-change']);
 
-/** Nodes take part in a broadcast from its start on, and that has been said; the notes of Paxos and ZAB tell more than their roles. */
+/**
+ * Roles that get no log item. A broadcast node is a member from its start, and the notes of Paxos and ZAB are
+ * more informative than their roles.
+ */
 const toldOtherwise: ReadonlySet<string> = new Set([
   'member',
   'acceptor',
@@ -32,7 +37,7 @@ const toldOtherwise: ReadonlySet<string> = new Set([
   'observing',
 ]);
 
-/** Voters' answers to one who asks: one election is one sentence, however many answer, and however often it is asked. */
+/** The notes that answer a vote request. All responses in one election are merged into one log item. */
 const ballots: ReadonlySet<string> = new Set([
   'vote-granted',
   'vote-refused',
@@ -40,8 +45,9 @@ const ballots: ReadonlySet<string> = new Set([
   'pre-vote-refused',
 ]);
 /**
- * Findings that several nodes come to one by one, each with the fields that say what it is about. Nodes that suspect the same one within
- * so much of the lab's time do so in one sentence.
+ * Events that several nodes report one after another, each with the data fields that identify its subject.
+ * Reports about the same subject within `multiNodeMergeWindowMs` of cluster time are merged into one log
+ * item.
  */
 const gathered: { readonly [code: string]: readonly string[] } = {
   'note:node-suspected': ['node', 'hearsay'],
@@ -65,20 +71,22 @@ const gathered: { readonly [code: string]: readonly string[] } = {
 };
 const gatheredWithinMs = 3000;
 const lives: ReadonlySet<string> = new Set(['crashed', 'started', 'restarted']);
-/** Said anew with every try of a node that can't win; how often is enough. */
+/**
+ * Events that a node repeats on every failed election attempt. They are merged into one item with a count.
+ */
 const tries: ReadonlySet<string> = new Set(['role:pre-candidate', 'note:pre-vote-not-won']);
 
-/** The sentence-worthy side of an event, or null. */
+/** Converts a trace event to an item for the event log, or returns null if the event is not worth listing. */
 export function happening(event: TraceEvent, atMs: number): Said | null {
-  // A client's doings beside its node are said by the answers that people get.
+  // Client events are omitted, because users see their results as responses.
   if (event.instance === clientInstance) return null;
-  // The instances that a server stands on start and stop with it.
+  // Auxiliary instances start and stop together with the server instance.
   if (lifeEvents.has(event.type) && event.instance !== serverInstance) return null;
   const base = { atMs, node: event.node, reign: 0 };
   switch (event.type) {
     case 'role':
       if (toldOtherwise.has(event.role)) return null;
-      // A node that knows no leader yet has just been said to have refused, stepped down or moved on.
+      // Skip a node that has no leader yet, because the preceding note has already explained why.
       if (waiting.has(event.role) && event.leader === null) return null;
       return {
         ...base,
@@ -99,7 +107,7 @@ export function happening(event: TraceEvent, atMs: number): Said | null {
     case 'stopped':
       return { ...base, code: 'stopped', data: {} };
     case 'snapshot':
-      // Why it is sent is a note of the protocol's; that it is under way, the marks show.
+      // A protocol note explains why a snapshot is sent, and the message markers show its transfer.
       if (event.phase === 'sending' || event.phase === 'receiving') return null;
       return { ...base, code: `snapshot:${event.phase}`, data: { index: event.index, peer: event.peer } };
     default:
@@ -107,17 +115,20 @@ export function happening(event: TraceEvent, atMs: number): Said | null {
   }
 }
 
-/** The sentence of a sequence number that has come further at `node`. */
+/** Returns the event log item for a PBFT sequence number that has reached a new phase at `node`. */
 export function slotHappening(node: string, atMs: number, { phase, slot, quorum }: SlotNews): Said {
   const { sequence, digest, reign, isNull } = slot;
-  // As its cell in the log names it.
+  // Abbreviate the digest in the same way as the log's cells do.
   const data = { sequence, digest: isNull ? 'null' : digest.slice(0, 4), quorum, nodes: node };
   return { atMs, node, reign, code: `slot:${phase}`, data };
 }
 
-/** Adds a sentence at its time, or joins it to the same one said just before: that stays where it is. */
+/**
+ * Inserts an item into the event log in time order, or merges it into a recent equivalent item, which keeps
+ * its position.
+ */
 export function withHappening(before: ViewState, said: Said): ViewState {
-  // Either may be told first.
+  // Remove items that say a node follows the crashed leader, in case they were reported before the crash.
   const state =
     said.code === 'crashed'
       ? { ...before, happened: before.happened.filter((item) => !followsAfter(item, said)) }
@@ -138,21 +149,27 @@ export function withHappening(before: ViewState, said: Said): ViewState {
   return { ...state, happened: [...happened.slice(0, at), joined, ...happened.slice(at + 1)] };
 }
 
-/** Whether a node still follows another that has crashed before: it has only not noticed. */
+/** Returns whether an item says that a node follows a leader that had already crashed by then. */
 function followsAfter(said: Said, { node, atMs }: Said): boolean {
   return (
     said.code.startsWith('role:') && said.node !== node && said.data['leader'] === node && said.atMs >= atMs
   );
 }
 
-/** By its time; a node tells in order, whatever is thought of its clock meanwhile. */
+/**
+ * Returns the index at which to insert an item. Items are ordered by time, but one node's items keep their
+ * reported order even if its clock offset changes.
+ */
 function placeOf(happened: readonly Happening[], { node, atMs }: Said): number {
   const isBefore = (item: Happening): boolean =>
     item.atMs <= atMs || (item.node === node && item.atMs - atMs < clockErrorMs);
   return happened.findLastIndex(isBefore) + 1;
 }
 
-/** The newer data; where the sentence is about a range it starts at the older one's, and a list of nodes grows. */
+/**
+ * Merges the data of two items. The newer data wins, except that a range keeps its start and the node lists
+ * are combined.
+ */
 function joinedData(like: Happening, said: Said): Happening['data'] {
   const first = like.data['first'];
   const nodes = like.data['nodes'];
@@ -174,7 +191,8 @@ function lastIndexLike(happened: readonly Happening[], said: Said, withinMs: num
     const lateMs = Object.hasOwn(gathered, said.code) ? gatheredWithinMs : withinMs;
     const isLate = said.atMs - item.lastMs > lateMs;
     if (isLate && !tries.has(said.code) && !isBallot(said.code)) continue;
-    // A range grows as long as nothing else happens, or it would stand before what it came after.
+    // Extend a range only if it is the last item. Otherwise it would appear before events that preceded its
+    // end.
     if (said.data['first'] !== undefined && i < happened.length - 1) continue;
     if (isSame(item, said)) return i;
   }
@@ -195,7 +213,7 @@ function isSame(item: Happening, said: Said): boolean {
   return !isOnce && item.node === said.node && isAlike('to', 'from');
 }
 
-/** Whether several nodes can say the sentence together. */
+/** Returns whether one log item with this code can list several nodes. */
 function hasSayers(code: string): boolean {
   return isBallot(code) || Object.hasOwn(gathered, code);
 }

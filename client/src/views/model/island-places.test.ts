@@ -23,13 +23,13 @@ test.each([
     [0, 1, 2],
     [3, 4, 5, 6],
   ],
-])('each disc and its name stand in the box of its island, and no box on another: %j %j', (...islands) => {
+])('keeps each node and label inside its partition’s box, with no overlapping boxes: %j %j', (...islands) => {
   for (const [width, height, fontPx] of rooms) {
     const { ring, boxes } = islandPlaces(islands, { width, height, fontPx }, new Set());
     expect(ring.disc).toBeGreaterThan(fontPx * 0.45);
     for (const [i, island] of islands.entries()) {
       const box = boxes[i];
-      if (box === undefined) throw new Error('an island without a box');
+      if (box === undefined) throw new Error('The layout has no box for a partition.');
       expect(box.right).toBeLessThanOrEqual(width + 0.001);
       expect(box.bottom).toBeLessThanOrEqual(height + 0.001);
       expect(boxes.filter((other) => touch(box, other))).toEqual([box]);
@@ -39,7 +39,7 @@ test.each([
           expect(Math.hypot(one.x - other.x, one.y - other.y)).toBeGreaterThan(2.5 * ring.disc);
       for (const node of island) {
         const place = ring.places[node];
-        if (place === undefined) throw new Error('a node without a place');
+        if (place === undefined) throw new Error('The layout has no position for a node.');
         const label = labelBox(place, ring.disc, fontPx);
         expect(Math.min(place.x - ring.disc, label.left)).toBeGreaterThanOrEqual(box.left);
         expect(Math.max(place.x + ring.disc, label.right)).toBeLessThanOrEqual(box.right);

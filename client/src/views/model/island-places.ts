@@ -1,23 +1,29 @@
 import { type Box, type Place, type Ring, ringOf } from './geometry.js';
 import { gridOf } from './grid.js';
 
-/** A ring in pieces: the places of all nodes, in their order, and a box around those of each island. */
+/**
+ * The layout of a partitioned cluster: the position of every node, in node order, and a box around each
+ * partition.
+ */
 export type Archipelago = { readonly ring: Ring; readonly boxes: readonly Box[] };
 
 export type Room = { readonly width: number; readonly height: number; readonly fontPx: number };
 
-/** Lengths in units of the text's size: between boxes, from a box to what is in it, its first and last line, and the least disc. */
+/**
+ * Sizes in em: the gap between boxes, a box's padding, the minimum disc radius, and the heights of the title
+ * and footer.
+ */
 const gapEm = 1;
 const paddingEm = 0.5;
 const leastDiscEm = 0.9;
 const titleEm = 2.4;
-/** `2 of 5: too few`, in bold. */
+/** The width of a bold title such as `2 of 5: too few`. */
 const titleWidthEm = 8.6;
 const footEm = 1.9;
 
 /**
- * Boxes side by side, or in rows where discs get larger by that, each as wide as its nodes need. `islands` are places in the order of the nodes;
- * all lengths in CSS pixels.
+ * Lays out one box per partition, side by side or in rows, whichever gives larger discs. Each box's width
+ * depends on its number of nodes. `partitions` holds node indexes, and lengths are in CSS pixels.
  */
 export function islandPlaces(
   islands: readonly (readonly number[])[],
@@ -29,7 +35,7 @@ export function islandPlaces(
     boxes.every(({ left, right }) => right - left >= titleWidthEm * room.fontPx),
   );
   const [first, ...others] = titled.length > 0 ? titled : layouts;
-  if (first === undefined) throw new Error('there are no islands to place');
+  if (first === undefined) throw new Error('Cannot lay out an empty list of partitions.');
   return others.reduce((best, each) => (each.ring.disc > best.ring.disc ? each : best), first);
 }
 
@@ -64,7 +70,10 @@ function inRows(
   return { ring: { ...room, disc, isCrowded, places }, boxes };
 }
 
-/** By the names that stand side by side: one or two nodes can stand below each other. */
+/**
+ * Returns the relative width of a partition's box. One or two nodes need little width, because they can be
+ * stacked.
+ */
 function weightOf({ length }: readonly number[]): number {
   return length > 2 ? Math.max(2, length / 2.5) : 1.4;
 }
@@ -82,7 +91,7 @@ function ringIn(
   const own = new Set(island.flatMap((node, i) => (crowned.has(node) ? [i] : [])));
   const labels = (['each-below', 'turned', 'beside'] as const).slice(0, island.length === 2 ? 2 : 3);
   const roomy = ringOf(island.length, width, height, fontPx, own, labels);
-  // States are worth less than discs that can be seen.
+  // Drop the state labels if keeping them would make the discs too small.
   const isTiny = roomy.disc < leastDiscEm * fontPx;
   const ring = isTiny || roomy.isCrowded ? gridOf(island.length, width, height, fontPx) : roomy;
   return { ...ring, places: ring.places.map((place) => ({ ...place, x: place.x + left, y: place.y + top })) };

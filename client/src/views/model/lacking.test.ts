@@ -4,7 +4,7 @@ import { lackedAmong } from './lacking.js';
 import { newNode } from './reduce.js';
 import { emptyView, type ViewState } from './state.js';
 
-/** Four replicas: how far each has executed, and its batch at number 7. */
+/** Builds a view from each replica's last executed sequence number and its batch digest at number 7. */
 function view(replicas: Readonly<Record<string, readonly [executed: number, batch: string]>>): ViewState {
   const shown: readonly SlotShown[] = [];
   const slots = (executed: number) => ({ low: 0, high: 256, executed, last: 9, quorum: 3, shown });
@@ -19,14 +19,14 @@ function view(replicas: Readonly<Record<string, readonly [executed: number, batc
 }
 const nodes = ['a', 'b', 'c', 'd'];
 
-test('whom a liar told another batch lacks that number once others have executed it', () => {
+test('reports a replica with a conflicting batch as blocked once the others have executed that sequence number', () => {
   const before = view({ a: [6, 'x'], b: [6, 'x'], c: [6, 'y'], d: [6, 'x'] });
   expect(lackedAmong(before, nodes, 'c')).toBeNull();
   const after = view({ a: [9, 'x'], b: [9, 'x'], c: [6, 'y'], d: [9, 'x'] });
   expect(nodes.map((id) => lackedAmong(after, nodes, id))).toEqual([null, null, 7, null]);
 });
 
-test('who is behind with the same batch lacks nothing: it is on its way', () => {
+test('does not report a lagging replica as blocked if it has the same batch as the others', () => {
   const late = view({ a: [9, 'x'], b: [9, 'x'], c: [6, 'x'], d: [9, 'x'] });
   expect(lackedAmong(late, nodes, 'c')).toBeNull();
 });

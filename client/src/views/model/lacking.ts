@@ -4,8 +4,9 @@ import { lackedBy } from './slots.js';
 import type { ViewState } from './state.js';
 
 /**
- * The sequence number without which a replica executes nothing more, as all nodes together tell: a later one is committed
- * there, or others have executed another batch in its place. Null where nothing holds it up.
+ * Returns the sequence number that blocks a PBFT replica from executing further, or null if it is not
+ * blocked. A number blocks it if a later one is committed there, or if other replicas executed a different
+ * batch at that number.
  */
 export function lackedAmong(view: ViewState, nodes: readonly NodeId[], id: NodeId): number | null {
   const node = view.nodes.get(id);

@@ -33,16 +33,16 @@ function viewOf(
   return { ...emptyView('r'), nodes: new Map(views) };
 }
 
-test('who leads is who says so itself in the highest reign, whatever its protocol calls it', () => {
+test('finds the node that claims leadership in the highest epoch, whatever its role is called', () => {
   expect(leaderOf(viewOf(['a', 'primary', 0, 'a'], ['b', 'backup', 0, 'a']))).toBe('a');
   expect(leaderOf(viewOf(['a', 'leader', 1, 'a'], ['b', 'leader', 2, 'b']))).toBe('b');
   expect(leaderOf(viewOf(['b', 'follower', 1, 'a']))).toBeNull();
-  // The old leader of a minority does not know that others have gone on without it.
+  // The old leader in a minority does not know that the others have moved to a newer epoch.
   expect(leaderOf(viewOf(['a', 'leader', 1, 'a'], ['b', 'follower', 2, 'c']))).toBeNull();
 });
 
-test('a new leader whose own word comes last is known by those who follow it', () => {
+test('identifies a new leader from its followers before its own report arrives', () => {
   expect(leaderOf(viewOf(['a', 'follower', 1, 'c'], ['b', 'follower', 2, 'a']))).toBe('a');
-  // It has told of that reign, and leads it no more.
+  // Here the node has reported that epoch itself and is not its leader.
   expect(leaderOf(viewOf(['a', 'follower', 2, 'b'], ['b', 'follower', 2, 'a']))).toBeNull();
 });

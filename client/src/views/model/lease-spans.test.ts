@@ -3,7 +3,7 @@ import { endedAt, noLeases, overlaps, withLease } from './lease-spans.js';
 
 const held = (heldUntilMs: number | null) => ({ heldUntilMs, grantedUntilMs: null });
 
-test('a lease that is renewed in time is one bar, and begins anew once it has run out', () => {
+test('extends the span of a lease that is renewed in time, and starts a new span after expiry', () => {
   let spans = withLease(noLeases, 100, held(200), 0);
   spans = withLease(spans, 150, held(250), 0);
   expect(spans.held).toEqual([{ fromMs: 100, untilMs: 250 }]);
@@ -14,7 +14,7 @@ test('a lease that is renewed in time is one bar, and begins anew once it has ru
   ]);
 });
 
-test('one that is given up ends there, and so does that of a node that crashes', () => {
+test('ends a lease span when the node gives up the lease or crashes', () => {
   const spans = withLease(noLeases, 100, held(1_200), -1_000);
   expect(spans.held).toEqual([{ fromMs: 100, untilMs: 200 }]);
   expect(withLease(spans, 150, held(null), 0).held).toEqual([{ fromMs: 100, untilMs: 150 }]);
@@ -22,7 +22,7 @@ test('one that is given up ends there, and so does that of a node that crashes',
   expect(endedAt(spans, 500).held).toEqual(spans.held);
 });
 
-test('two at once are found, at both and at nobody else, and how long they were', () => {
+test('reports the overlap of two leases for both holders and for no other node', () => {
   const spans = (fromMs: number, untilMs: number) => [{ fromMs, untilMs }];
   const both = { fromMs: 150, untilMs: 200 };
   expect(overlaps([spans(0, 100), spans(100, 200), spans(150, 300)])).toEqual([[], [both], [both]]);

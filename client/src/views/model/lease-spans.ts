@@ -1,16 +1,19 @@
 import type { Lease } from '@quorate/shared/core';
 
-/** From when until when a node believes in something, on the view's clock. */
+/** An interval on the view's clock during which a node considers a lease valid. */
 export type TimeSpan = { readonly fromMs: number; readonly untilMs: number };
-/** What each node has believed of leases: those that it held, and those that it had granted. Oldest first. */
+/** The leases that one node has held and granted, as the node itself sees them, oldest first. */
 export type LeaseSpans = { readonly held: readonly TimeSpan[]; readonly granted: readonly TimeSpan[] };
 
 export const noLeases: LeaseSpans = { held: [], granted: [] };
 
-/** As many as a screen shows at once, and some to spare. */
+/** Maximum number of spans to keep, a few more than a screen shows at once. */
 const spansMax = 40;
 
-/** `lease` is what a node tells at `atMs`; `shiftMs` brings its times to the view's clock. */
+/**
+ * Updates the spans with the lease state that a node reported at `atMs`. `shiftMs` converts the node's times
+ * to the view's clock.
+ */
 export function withLease(
   spans: LeaseSpans,
   atMs: number,
@@ -25,12 +28,12 @@ export function withLease(
   };
 }
 
-/** A node that is down believes in nothing. */
+/** Ends all of a node's leases at `atMs`, when it goes down. */
 export function endedAt(spans: LeaseSpans, atMs: number): LeaseSpans {
   return withLease(spans, atMs, { heldUntilMs: null, grantedUntilMs: null }, 0);
 }
 
-/** One that has not run out is renewed, or given up; else another begins. */
+/** Extends or shortens the last span if it has not expired. Otherwise starts a new one. */
 function renewed(spans: readonly TimeSpan[], atMs: number, untilMs: number): readonly TimeSpan[] {
   const last = spans.at(-1);
   if (last !== undefined && last.untilMs >= atMs)
@@ -38,14 +41,17 @@ function renewed(spans: readonly TimeSpan[], atMs: number, untilMs: number): rea
   return untilMs <= atMs ? spans : [...spans, { fromMs: atMs, untilMs }].slice(-spansMax);
 }
 
-/** When two of these nodes held a lease at once, node by node: each may have answered what the other had changed. */
+/**
+ * Returns, for each node, the intervals in which another node also held a lease. Stale reads are possible
+ * during these intervals.
+ */
 export function overlaps(held: readonly (readonly TimeSpan[])[]): readonly (readonly TimeSpan[])[] {
   return held.map((spans, i) =>
     held.flatMap((others, j) => (i === j ? [] : spans.flatMap((span) => within(span, others)))),
   );
 }
 
-/** What of these falls within a span. */
+/** Returns the intersections of `others` with a span. */
 function within(span: TimeSpan, others: readonly TimeSpan[]): readonly TimeSpan[] {
   return others
     .map(({ fromMs, untilMs }) => ({

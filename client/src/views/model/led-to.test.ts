@@ -6,10 +6,13 @@ import { hasLedTo } from './led-to.js';
 import { reduce } from './reduce.js';
 import { emptyView, type Flight } from './state.js';
 
-/** The kinds of messages that led to the first moment of each of these kinds, in a run without faults. */
+/**
+ * Returns the message kinds that contributed to the first timeline event of each given kind, in a run without
+ * faults.
+ */
 function ledIn(name: string, kinds: readonly Moment['kind'][]): readonly (readonly string[] | undefined)[] {
   const protocol = findSimulated(name);
-  if (protocol === null) throw new Error(`there is no ${name}`);
+  if (protocol === null) throw new Error(`The simulator has no protocol named ${name}.`);
   let view = emptyView(null);
   const found = new Map<Moment['kind'], readonly string[]>();
   runSeed({
@@ -44,10 +47,10 @@ test.each([
     },
     { decided: ['Ack', 'ClientRequests', 'Commit', 'Propose'] },
   ],
-  // Its first primary is nobody's choice.
+  // PBFT's first primary is not elected.
   ['pbft', { leads: [] }, { decided: ['Commit', 'PrePrepare', 'Prepare', 'Request'] }],
   ['paxos', { proposes: ['Prepare', 'Promise', 'Refused'] }, { chosen: ['Accept', 'Accepted'] }],
-] as const)('%s: what led to a moment is told from all else', (name, ...expected) => {
+] as const)('%s: selects only the message kinds that contributed to an election or a commit', (name, ...expected) => {
   const kinds = expected.flatMap((each) => Object.keys(each)) as Moment['kind'][];
   expect(ledIn(name, kinds)).toEqual(expected.flatMap((each) => Object.values(each)));
 });
@@ -63,7 +66,7 @@ function flight(kind: string, way: string, sentMs: number, more: Partial<Flight[
   };
 }
 
-test('an answer to a heartbeat led to no decision, one to entries did', () => {
+test('counts a response to new entries as contributing to a commit, but not a response to a heartbeat', () => {
   const word = { author: 'a', text: 'kimbap', request: 'a 1', index: 1, reign: 1, seenMs: 0 };
   const decided: Moment = { ...when, kind: 'decided', word, count: 1 };
   const landed = [flight('AppendEntries', 'ab', 0), flight('AppendEntries', 'ab', 20, { entries: 1 })];
@@ -71,7 +74,7 @@ test('an answer to a heartbeat led to no decision, one to entries did', () => {
   expect(answers.map((each) => hasLedTo(decided, each, landed, profileOf('raft')))).toEqual([false, true]);
 });
 
-test('PBFT’s next primary leads by what it was told itself', () => {
+test('counts only the ViewChange messages sent to the new PBFT primary as contributing to its election', () => {
   const leads: Moment = { ...when, kind: 'leads', node: 'b', reign: 1, untilMs: null };
   const told = [flight('ViewChange', 'cb', 0), flight('ViewChange', 'cd', 0), flight('Status', 'cb', 0)];
   expect(told.map((each) => hasLedTo(leads, each, [], profileOf('pbft')))).toEqual([true, false, false]);

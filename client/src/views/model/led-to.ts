@@ -3,8 +3,9 @@ import { type Profile, shapeOf } from '../protocols.js';
 import type { Flight } from './state.js';
 
 /**
- * Whether a message is of those that led to a moment: to a new leader or a ballot's value what its node asked for and was answered, to all else what
- * carried words, and who agreed. `landed`: the messages before it.
+ * Returns whether a message contributed to a timeline event. For an election or a ballot, these are the
+ * election messages to and from its node. For other events, they are the messages that carry or acknowledge
+ * commands. `landed` lists the earlier messages.
  */
 export function hasLedTo(
   moment: Moment,
@@ -12,7 +13,8 @@ export function hasLedTo(
   landed: readonly Flight[],
   profile: Profile,
 ): boolean {
-  // An answer that carries nothing matters as much as what it answers: heartbeats have answers, too. Clients have theirs afterwards.
+  // Classify an empty response by its request, because heartbeats have responses too. Responses to clients
+  // come after the event and are excluded.
   const isBare = flight.info.answer !== undefined && flight.info.entries === 0;
   const isAfterwards = shapeOf(profile, flight.info.kind) === 'request';
   const { info } = isBare && !isAfterwards ? (answeredBy(flight, landed) ?? flight) : flight;
@@ -24,7 +26,9 @@ export function hasLedTo(
   return !elects && (info.entries > 0 || agrees);
 }
 
-/** The last message that its sender had from its receiver. */
+/**
+ * Returns the request that a response answers: the last request that its sender received from its receiver.
+ */
 function answeredBy({ from, to, instance, sentMs }: Flight, landed: readonly Flight[]): Flight | undefined {
   return landed.findLast(
     (each) =>

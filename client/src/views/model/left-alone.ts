@@ -2,8 +2,9 @@ import type { NodeId } from '@quorate/shared/core';
 import type { Status } from '../../api/types.js';
 
 /**
- * PBFT: the primary that a replica has left while the others stay with it, as far as all have told; null where that is not so. Such a replica
- * may not go back (4.4): the next view could miss what it had agreed to since. It takes part again as soon as the others change the view, too.
+ * PBFT: if this replica has started a view change while a quorum still follows the old primary, returns that
+ * primary. Otherwise returns null. The replica cannot return to the old view (section 4.4), because the next
+ * view could miss what it accepted afterwards. It takes part again once the others change view too.
  */
 export function leftAlone(voters: readonly NodeId[], nodes: Status['nodes'], id: NodeId): NodeId | null {
   const own = nodes[id]?.observation;

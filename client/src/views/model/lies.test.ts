@@ -3,13 +3,13 @@ import { strategies } from '@quorate/shared/faults';
 import { expect, test } from 'vitest';
 import { waysToLie } from './lies.js';
 
-test('the ways to lie begin with the most telling ones, and no way is left out', () => {
+test('lists the featured Byzantine strategies first and includes every strategy for PBFT', () => {
   const { telling, others } = waysToLie(findFacts('pbft')?.forgery);
   expect(telling).toEqual(['equivocating', 'silent', 'lie-to-clients']);
   expect([...telling, ...others].sort()).toEqual([...strategies].sort());
 });
 
-test('a way that means nothing in a protocol is not offered', () => {
+test('omits a Byzantine strategy that does not apply to the protocol', () => {
   const { telling, others } = waysToLie(findFacts('raft')?.forgery);
   expect(telling[0]).toBe('equivocating');
   expect([...telling, ...others]).not.toContain('forge-votes');

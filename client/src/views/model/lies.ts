@@ -1,9 +1,9 @@
 import { type Strategy, strategiesIn } from '@quorate/shared/faults';
 
-/** Lies whose effect shows best; they stand first. */
+/** The Byzantine strategies with the most visible effects, which are listed first. */
 const mostTelling: readonly Strategy[] = ['equivocating', 'silent', 'lie-to-clients'];
 
-/** The ways to lie that mean something in a protocol: the most telling ones, and all others. */
+/** Returns the Byzantine strategies that apply to a protocol, split into the featured ones and the rest. */
 export function waysToLie(forgery: Parameters<typeof strategiesIn>[0]): {
   readonly telling: readonly Strategy[];
   readonly others: readonly Strategy[];

@@ -4,7 +4,9 @@ import type { TabInfo } from '../../api/types.js';
 import type { ActiveFault } from '../app.js';
 import type { NodeView, ViewState } from './state.js';
 
-/** How a node looks: each is told apart by shape and words, never by colour alone. */
+/**
+ * The display state of a node. Each state has its own shape and label, so that none relies on colour alone.
+ */
 export type Look =
   | 'unknown'
   | 'running'
@@ -21,11 +23,14 @@ export type Known = {
   readonly node: NodeView | undefined;
   readonly tab: TabInfo | undefined;
   readonly isCut: boolean;
-  /** Who leads its run. */
+  /** The current leader of the node's run, or null. */
   readonly leader: NodeId | null;
 };
 
-/** The look of one node, the plainest fact first: who is gone can't be cut off as well. */
+/**
+ * Returns a node's display state. The most basic condition wins, so a crashed node is never shown as
+ * partitioned.
+ */
 export function lookOf(known: Known): Look {
   const { node, tab } = known;
   if (tab?.presence === 'left') return 'left';
@@ -34,19 +39,19 @@ export function lookOf(known: Known): Look {
   if (tab?.link === 'silent' || tab?.link === 'closed' || tab?.link === 'backoff') return 'silent';
   const observation = node?.observation ?? null;
   if (observation === null) return known.isCut ? 'cut' : 'unknown';
-  // A primary leads under another name.
+  // Do not compare the role's name, because PBFT calls its leader the primary.
   if (node !== undefined && leads(node.id, observation))
     return node.id === known.leader ? 'leader' : 'stale-leader';
   if (known.isCut) return 'cut';
   return observation.votes === undefined ? 'running' : 'candidate';
 }
 
-/** True when the node runs: it can be crashed, and answers. */
+/** Returns whether a node in this display state is running. */
 export function isUp(look: Look): boolean {
   return look !== 'crashed' && look !== 'left' && look !== 'stopped';
 }
 
-/** Who leads, or null. */
+/** Returns the current leader according to the running nodes, or null if there is none. */
 export function leaderOf({ nodes }: ViewState): NodeId | null {
   return leaderAmong(
     [...nodes.values()].flatMap(({ id, lab, observation }) =>
@@ -55,7 +60,7 @@ export function leaderOf({ nodes }: ViewState): NodeId | null {
   );
 }
 
-/** True when cuts part `id` from every other one of `nodes`, in at least one direction. */
+/** Returns whether the link between `id` and every other node in `nodes` is cut in at least one direction. */
 export function isCutOff(id: NodeId, nodes: readonly NodeId[], faults: readonly ActiveFault[]): boolean {
   const cuts = faults.map((active) => active.fault).filter((fault) => fault.kind === 'cut');
   const others = nodes.filter((node) => node !== id);
@@ -63,7 +68,10 @@ export function isCutOff(id: NodeId, nodes: readonly NodeId[], faults: readonly 
   return others.every((other) => cuts.some((cut) => concerns(cut, id, other) || concerns(cut, other, id)));
 }
 
-/** The timer that matters on a node's arc: the one of this name, or, where none is named, the one due next. */
+/**
+ * Returns the node's timer named `only` or, if that is null, the timer that expires next. Returns null if
+ * there is no such timer.
+ */
 export function nextTimer(
   node: NodeView | undefined,
   only: string | null,

@@ -24,8 +24,8 @@ const observation: Observation = {
   detail: {},
 };
 
-describe('the log strips', () => {
-  it('show a short log whole and fold a long one in the middle', () => {
+describe('log strip layout', () => {
+  it('shows a short log in full and folds the middle of a long one', () => {
     expect(columnsOf(4, 12).map((column) => column.kind)).toEqual(['index', 'index', 'index', 'index']);
     const columns = columnsOf(1_000_000, 12);
     expect(columns).toHaveLength(12);
@@ -34,7 +34,7 @@ describe('the log strips', () => {
     expect(columns.at(-1)).toEqual({ kind: 'index', index: 1_000_000 });
   });
 
-  it('tell compacted, applied, committed and open entries apart, each with its reign', () => {
+  it('distinguishes compacted, applied, committed and uncommitted entries and gives their epochs', () => {
     expect(cellAt(observation, 2)).toEqual({ kind: 'compacted' });
     expect(cellAt(observation, 5)).toEqual({ kind: 'entry', reign: 1, committed: true, applied: true });
     expect(cellAt(observation, 7)).toEqual({ kind: 'entry', reign: 3, committed: true, applied: false });
@@ -43,19 +43,19 @@ describe('the log strips', () => {
   });
 });
 
-describe('the look of a node', () => {
+describe('node appearance', () => {
   const node = (role: string, reign: number) => ({
     ...newNode('a', 1),
     observation: { ...observation, role, reign, leader: role === 'leader' ? 'a' : null },
   });
   const known = { tab: undefined, isCut: false, leader: null };
 
-  it('is stale for a leader whose reign others have left behind', () => {
+  it('shows a leader as stale once the others have moved to a newer epoch', () => {
     expect(lookOf({ ...known, leader: 'a', node: node('leader', 3) })).toBe('leader');
     expect(lookOf({ ...known, node: node('leader', 2) })).toBe('stale-leader');
   });
 
-  it('tells crashed, left, silent and cut off apart', () => {
+  it('distinguishes crashed, departed, silent and partitioned nodes', () => {
     const follower = node('follower', 3);
     expect(lookOf({ ...known, node: follower, tab: tab('a', { presence: 'crashed' }) })).toBe('crashed');
     expect(lookOf({ ...known, node: follower, tab: tab('a', { lab: 'crashed' }) })).toBe('crashed');
@@ -66,7 +66,7 @@ describe('the look of a node', () => {
     expect(lookOf({ ...known, node: follower })).toBe('running');
   });
 
-  it('is cut off only when no link is whole', () => {
+  it('treats a node as isolated only if all of its links are cut', () => {
     const cut = (from: string, to: string) => ({
       id: from + to,
       fault: { kind: 'cut' as const, from, to },
@@ -78,13 +78,13 @@ describe('the look of a node', () => {
   });
 });
 
-describe('the voters suggested', () => {
-  it('have whoever starts the run lead last, where they lead by turns', () => {
+describe('voter selection', () => {
+  it('puts the tab that starts the run last in the order of leaders', () => {
     expect(inTurn(['a', 'b', 'c'], 'a')).toEqual(['b', 'c', 'a']);
     expect(inTurn(['a', 'b'], undefined)).toEqual(['a', 'b']);
   });
 
-  it('are those who came first and are easy to reach, an odd number, whichever tab is in front', () => {
+  it('suggests an odd number of the earliest well-connected tabs, whichever tab is in the foreground', () => {
     const tabs = [
       tab('a', { link: 'self' }),
       tab('b'),
@@ -97,16 +97,16 @@ describe('the voters suggested', () => {
       const seen = tabs.map((each) => ({ ...each, hidden: each !== front }));
       expect(suggestVoters(seen, 'raft')).toEqual(['a', 'b', 'c', 'e', 'f']);
     }
-    // Who comes later moves nobody.
+    // A tab that joins later does not change the suggestion.
     expect(suggestVoters([...tabs, tab('g')], 'raft')).toEqual(['a', 'b', 'c', 'e', 'f']);
   });
 
-  it('need no link to this tab: in a large room others reach them', () => {
+  it('suggests tabs that are reachable only indirectly', () => {
     const tabs = [tab('a', { link: 'self' }), tab('b', { link: 'indirect' }), tab('c')];
     expect(suggestVoters(tabs, 'raft')).toEqual(['a', 'b', 'c']);
   });
 
-  it('hand the vote round until everybody has had it', () => {
+  it('rotates the voters so that every tab gets a turn', () => {
     const tabs = Array.from({ length: 8 }, (_, i) => tab(`t${i}`));
     const turns = [['t0', 't1', 't2']];
     for (let turn = 0; turn < 3; turn++) turns.push([...(nextVoters(tabs, turns.at(-1) ?? []) ?? [])]);
@@ -118,7 +118,7 @@ describe('the voters suggested', () => {
     expect(nextVoters(tabs.slice(0, 3), ['t0', 't1', 't2'])).toBeNull();
   });
 
-  it('leave out who watches, left or crashed, and are one where two would survive nothing', () => {
+  it('excludes spectators and absent tabs, and suggests one voter when only two tabs remain', () => {
     const gone = [
       tab('w', { watching: true }),
       tab('x', { presence: 'left' }),
@@ -135,7 +135,7 @@ describe('the voters suggested', () => {
     [4, 4],
     [5, 4],
     [9, 4],
-  ])('can start PBFT, which bears no liar with three, and one with four: of %i tabs %i', (here, voters) => {
+  ])('suggests a valid PBFT cluster: with %i tabs present, %i voters', (here, voters) => {
     const tabs = Array.from({ length: here }, (_, i) => tab(`t${i}`));
     const suggested = suggestVoters(tabs, 'pbft');
     expect(suggested).toHaveLength(voters);
@@ -143,7 +143,7 @@ describe('the voters suggested', () => {
     expect(votersProblem(['a', 'b'], 'pbft')).toBe('few');
   });
 
-  it('bear what their protocol says', () => {
+  it('reports the numbers of crashed and Byzantine nodes that each protocol tolerates', () => {
     expect(borneBy('raft', 5)).toEqual({ crashes: 2, liars: null });
     expect(borneBy('pbft', 3)).toEqual({ crashes: 1, liars: 0 });
     expect(borneBy('pbft', 4)).toEqual({ crashes: 1, liars: 1 });
@@ -152,21 +152,21 @@ describe('the voters suggested', () => {
   });
 });
 
-describe('the pace slider', () => {
-  it('steps through named paces, from real time to 1/1000', () => {
+describe('speed slider', () => {
+  it('steps through the preset speeds from real time to 1/1000', () => {
     expect(paceOfSlider(0)).toBe(1);
     expect(slowdown(paceOfSlider(paces.length - 1))).toBe(1000);
     for (const pace of paces) expect(paceOfSlider(sliderOfPace(pace))).toBe(pace);
   });
 
-  it('stands at the nearest step for a pace in between, so that the next key is another pace', () => {
+  it('snaps a speed between two steps to the nearest step', () => {
     expect(paceOfSlider(sliderOfPace(1 / 18))).toBe(1 / 20);
     expect(paceOfSlider(sliderOfPace(1 / 900))).toBe(1 / 1000);
   });
 });
 
-describe('the ring', () => {
-  it('keeps discs apart and inside for any number of nodes on any screen', () => {
+describe('ring layout', () => {
+  it('keeps discs separate and inside the area for any number of nodes and screen size', () => {
     for (const count of [1, 2, 3, 5, 9, 30]) {
       for (const [width, height] of [
         [340, 300],
@@ -188,8 +188,8 @@ describe('the ring', () => {
   });
 });
 
-describe('the labels of the ring', () => {
-  it('touch no disc and no edge, on a phone as on a projector', () => {
+describe('ring labels', () => {
+  it('keeps labels clear of discs and edges on both phones and projectors', () => {
     for (const count of [1, 2, 3, 4, 5, 6, 7, 9]) {
       for (const [width, height, fontPx] of [
         [350, 364, 14],
@@ -215,13 +215,13 @@ describe('the labels of the ring', () => {
     }
   });
 
-  it('keep clear of a crown where there is one, and have its room where there is none', () => {
+  it('narrows a label only where a neighbouring node has a leader’s crown', () => {
     const roomOfFirst = (...crowned: readonly number[]): number =>
       ringOf(4, 452, 290, 14, new Set(crowned)).places[0]?.room ?? 0;
     expect(roomOfFirst(0)).toBeGreaterThan(roomOfFirst(1));
   });
 
-  it('tell states for up to seven nodes on every screen', () => {
+  it('has room for state labels for up to seven nodes on every screen size', () => {
     for (const count of [3, 5, 7]) {
       for (const [width, height, fontPx] of [
         [350, 364, 14],
@@ -236,8 +236,8 @@ describe('the labels of the ring', () => {
   });
 });
 
-describe('the code a person types', () => {
-  it('may be a link, a code with spaces, or in capitals', () => {
+describe('parseRoomCode', () => {
+  it('accepts a link, or a code with spaces or capital letters', () => {
     expect(codeOf('http://192.168.1.20:3000/?room=maple-otter-42&name=x')).toBe('maple-otter-42');
     expect(codeOf(' Maple Otter 42 ')).toBe('maple-otter-42');
     expect(codeOf('?room=%ZZ')).toBe('%zz');

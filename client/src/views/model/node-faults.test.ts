@@ -3,8 +3,9 @@ import { expect, test } from 'vitest';
 import { beyondLease } from './node-faults.js';
 import { paces } from './pace.js';
 
-test('a leader that is cut off late in its lease still believes in it for a minute of the class', () => {
-  // By default. Rounds begin a heartbeat apart, and the answers to the last one may be lost.
+test('slows the clock enough that a leader partitioned late in its lease keeps it for a minute of real time', () => {
+  // These are the default options. Lease rounds start one heartbeat apart, and the responses to the last
+  // round may be lost.
   const heartbeatMs = 50;
   const lease = leaseMs({ leaseReads: true, electionTimeoutMinMs: 150, clockDriftPercent: 10 });
   const leftMs = lease - 2 * heartbeatMs;

@@ -1,7 +1,10 @@
 import type { Fault } from '../../api/types.js';
 import type { ActiveFault } from '../app.js';
 
-/** The ms of lab time that "Slow" adds to a message, and the share that "Drop" takes away. */
+/**
+ * The delay that the "Slow" button adds to each message, in cluster ms, and the fraction of messages that
+ * "Drop" loses.
+ */
 export const slowMs = 120;
 export const dropRate = 0.3;
 
@@ -9,29 +12,39 @@ export type LinkFault = 'cut' | 'delay' | 'drop';
 
 type ClockInput = Extract<Fault, { readonly kind: 'clock' }>;
 
-/** What can be done to a node's clock: it then goes at another rate, or was moved once by so many real seconds. */
+/** The clock faults that the UI offers: a slow or fast rate, or a single jump ahead or back. */
 export type ClockTrouble = 'slow' | 'fast' | 'ahead' | 'back';
 const clockRates = { slow: 0.5, fast: 2 } as const;
-/** At the pace of a class an election takes less, so that another may lead while the clock stands still. */
+/**
+ * The size of a clock jump, in real-time ms. It exceeds an election at classroom speed, so another leader can
+ * be elected while the clock is stalled.
+ */
 const movedMs = 8_000;
 
-/** `pace` is the lab's: its own time passes so much slower than that of the people who watch. */
+/**
+ * Returns the clock fault for a preset. `timeScale` is the run's speed, which converts a jump from real time
+ * to cluster time.
+ */
 export function clockFault(trouble: ClockTrouble, node: string, pace: number): ClockInput {
   if (trouble === 'slow' || trouble === 'fast') return { kind: 'clock', node, rate: clockRates[trouble] };
   return { kind: 'clock', node, aheadMs: (trouble === 'ahead' ? 1 : -1) * movedMs * pace };
 }
 
 /**
- * A clock so slow that whoever holds a lease believes in it for a minute of the class, whenever in its round it is cut off: time enough that others
- * elect a leader, change a word, and have the old one read.
+ * Returns a fault that slows a node's clock so much that its lease appears valid for about a minute of real
+ * time. That is long enough for the others to elect a leader and change a value, and for the old leader to
+ * serve a stale read.
  */
 export function beyondLease(node: string, pace: number): ClockInput {
-  // Slower than that is no clock's fault any more.
+  // The lowest rate that still counts as clock skew.
   const slowest = 0.001;
   return { kind: 'clock', node, rate: Math.max(slowest, Math.min(0.1, 0.0004 / pace)) };
 }
 
-/** A fault on all messages between a node and another (`'*'`: all others), both ways. */
+/**
+ * Returns the two faults that affect messages in both directions between `node` and `other`, which may be
+ * `'*'` for all other nodes.
+ */
 export function bothWays(kind: LinkFault, node: string, other: string): readonly Fault[] {
   const one = (from: string, to: string): Fault => {
     if (kind === 'delay') return { kind, from, to, ms: slowMs };
@@ -40,7 +53,7 @@ export function bothWays(kind: LinkFault, node: string, other: string): readonly
   return [one(node, other), one(other, node)];
 }
 
-/** The faults that are on already, of those that `bothWays` would set. */
+/** Returns the active faults of this kind between two nodes, in either direction. */
 export function activeBetween(
   faults: readonly ActiveFault[],
   kind: LinkFault,

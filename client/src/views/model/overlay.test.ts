@@ -10,8 +10,8 @@ function member(id: string, detail: { readonly [name: string]: string }, look: M
   return { id, look, node: { observation: { detail } } } as unknown as Member;
 }
 
-describe('an overlay', () => {
-  it('has a link where one end says so, eager before lazy, and none of who is gone', () => {
+describe('gossip overlay', () => {
+  it('includes a link that either end reports, prefers eager to lazy, and ignores crashed nodes', () => {
     const links = overlayOf([
       member('a', { eager: 'b', lazy: 'c' }),
       member('b', { eager: '', lazy: 'a' }),
@@ -24,7 +24,7 @@ describe('an overlay', () => {
     });
   });
 
-  it('has passive views, whose nodes are known without a link; who is gone has none', () => {
+  it('returns a node’s passive view, which is empty for a crashed node', () => {
     const views = { eager: 'b', lazy: '', passive: 'c d' };
     expect([...passiveViewOf(member('a', views))]).toEqual(['c', 'd']);
     expect([...passiveViewOf(member('a', { ...views, passive: '' }))]).toEqual([]);
@@ -32,20 +32,20 @@ describe('an overlay', () => {
     expect([...passiveViewOf(member('a', { pending: '1' }))]).toEqual([]);
   });
 
-  it('is none where nobody keeps views', () => {
+  it('returns no overlay if no node reports eager and lazy peers', () => {
     expect(overlayOf([member('a', { pending: '1' })])).toBeNull();
     expect(overlayOf([])).toBeNull();
   });
 });
 
-describe('the way of a broadcast', () => {
+describe('gossip statistics', () => {
   const copy = (message: string, round: number, entries = 1): TraceEvent & { type: 'delivered' } =>
     ({
       type: 'delivered',
       info: { kind: 'Gossip', reign: 0, entries, summary: { message, round } },
     }) as unknown as TraceEvent & { type: 'delivered' };
 
-  it('counts copies and hops; announcements are no copies', () => {
+  it('counts the copies and hops of a broadcast and ignores announcements', () => {
     let all: Spreads = new Map();
     for (const event of [copy('m', 0), copy('m', 2), copy('m', 1), copy('m', 9, 0), copy('n', 0)])
       all = withCopy(all, event, none);
@@ -53,18 +53,18 @@ describe('the way of a broadcast', () => {
     expect(all.get('n')?.hops).toBe(1);
   });
 
-  it('has a redundancy where all its copies are known, and else none: never one below zero', () => {
+  it('computes the redundancy only when all copies are known, so that it is never negative', () => {
     const spread = { copies: 3, hops: 3, isUnsure: false, missedBefore: 0 };
     expect(redundancy(spread, 3, 0)).toBe(0.5);
     expect(redundancy(spread, 4, 0)).toBe(0);
     expect(redundancy(spread, 5, 0)).toBeNull();
     expect(redundancy(spread, 3, 1)).toBeNull();
-    // What was missing before counts for nothing: a page that is opened late has all that comes now.
+    // Events that were missing before the broadcast do not matter, so a page opened late still gets a result.
     expect(redundancy({ ...spread, missedBefore: 7 }, 3, 7)).toBe(0.5);
     expect(redundancy({ ...spread, copies: 0 }, 1, 0)).toBeNull();
   });
 
-  it('has none once a repair came in, which may have carried it', () => {
+  it('reports no redundancy after a repair message that may have carried the broadcast', () => {
     const repair = {
       type: 'delivered',
       info: { kind: 'Repair', reign: 0, entries: 2, summary: { messages: 2, more: false } },
@@ -76,7 +76,7 @@ describe('the way of a broadcast', () => {
     expect(withCopy(all, copy('n', 1), none).get('n')).toMatchObject({ isUnsure: false });
   });
 
-  it('is forgotten after many others', () => {
+  it('keeps statistics for only the latest 100 broadcasts', () => {
     let all: Spreads = new Map();
     for (let i = 0; i < 150; i++) all = withCopy(all, copy(`m${i}`, 1), none);
     expect(all.size).toBe(100);

@@ -1,12 +1,15 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Member } from '../members.js';
 
-/** The load of a link in an overlay's tree: payloads (`eager`), or only word of them (`lazy`). */
+/**
+ * The kind of a link in a gossip overlay: an `eager` link carries payloads, and a `lazy` link only announces
+ * them.
+ */
 export type OverlayLink = 'eager' | 'lazy';
 
 /**
- * The links of the overlay by their two ends, in the order of the ring; eager where one end says so at least. Null where
- * the protocol keeps no overlay.
+ * Returns the overlay's links, keyed by `linkKey`. A link is eager if either end reports it as eager. Returns
+ * null if the protocol has no overlay.
  */
 export function overlayOf(members: readonly Member[]): ReadonlyMap<string, OverlayLink> | null {
   const views = members.flatMap(({ id, node, look }) => {
@@ -22,7 +25,10 @@ export function overlayOf(members: readonly Member[]): ReadonlyMap<string, Overl
   return links;
 }
 
-/** A node's passive view: those that it knows in reserve, without a link. Empty where it keeps none. */
+/**
+ * Returns a node's passive view: the backup peers that it knows but has no link to. Empty if the protocol has
+ * no passive view.
+ */
 export function passiveViewOf({ node, look }: Member): ReadonlySet<NodeId> {
   const passive = node?.observation?.detail['passive'];
   return new Set(typeof passive !== 'string' || look === 'crashed' || look === 'left' ? [] : words(passive));

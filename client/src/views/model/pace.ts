@@ -1,7 +1,10 @@
-/** The paces that the slider steps through, from real time to a thousand times slower. */
+/** The speeds that the slider offers, from real time to a thousand times slower. */
 export const paces: readonly number[] = [1, 2, 5, 10, 20, 40, 80, 160, 320, 1000].map((times) => 1 / times);
 
-/** The place on the slider: that of the named pace nearest by ratio. A script may have set one in between. */
+/**
+ * Returns the slider position whose speed is nearest by ratio, because a script may set a speed between two
+ * steps.
+ */
 export function sliderOfPace(pace: number): number {
   let nearest = 0;
   for (const [i, each] of paces.entries()) {
@@ -14,7 +17,10 @@ export function paceOfSlider(place: number): number {
   return paces[Math.min(paces.length - 1, Math.max(0, Math.round(place)))] ?? 1;
 }
 
-/** How many times slower than real time, rounded to what one would say: 1, 2, 40, 250. */
+/**
+ * Returns how many times slower than real time a speed is, rounded for display to values such as 1, 2, 40 or
+ * 250.
+ */
 export function slowdown(pace: number): number {
   const times = 1 / pace;
   if (times < 10) return Math.max(1, Math.round(times));

@@ -12,8 +12,8 @@ function flight(kind: string, sentMs: number, endMs: number, sequence = 5): Flig
   return { id: String(messages), from: 'a', to: 'b', instance: 'server', info, sentMs, ...ends };
 }
 
-describe('the phases of a stretch of time', () => {
-  it('last from the first message of their kind and number to its last, in the order in which they begin', () => {
+describe('phasesOf', () => {
+  it('spans each phase from its first to its last message and orders phases by their start', () => {
     const flights = [
       flight('Commit', 30, 45),
       flight('Prepare', 10, 20),
@@ -26,13 +26,13 @@ describe('the phases of a stretch of time', () => {
     ]);
   });
 
-  it('go by the reign where they are about one', () => {
+  it('identifies a view change phase by its epoch', () => {
     expect(phasesOf([flight('ViewChange', 1, 2)], kinds, { fromMs: 0, toMs: 9 })).toMatchObject([
       { about: 3 },
     ]);
   });
 
-  it('are left out once they are over, and all of them where there are too many', () => {
+  it('omits phases that ended before the range, and all phases if there are too many', () => {
     expect(phasesOf([flight('Prepare', 1, 2)], kinds, { fromMs: 5, toMs: 9 })).toEqual([]);
     const many = Array.from({ length: 25 }, (_, i) => flight('Prepare', i, i + 1, i));
     expect(phasesOf(many, kinds, { fromMs: 0, toMs: 99 })).toEqual([]);

@@ -1,20 +1,23 @@
 import type { Flight } from './state.js';
 
-/** A phase of the agreement on one sequence number, or of a change of reign: from its first message on. Lab ms. */
+/**
+ * One protocol phase for a sequence number or an epoch change, starting at its first message. Times are in
+ * cluster ms.
+ */
 export type Phase = {
   readonly kind: string;
-  /** The sequence number, or the reign. */
+  /** The sequence number or epoch that the phase belongs to. */
   readonly about: number;
   readonly atMs: number;
   readonly endMs: number;
-  /** One of two phases that follow each other is odd. */
+  /** Alternates between consecutive phases, for shading. */
   readonly isOdd: boolean;
 };
 
-/** With more phases in one picture nobody could tell which is which: then none is named. */
+/** Maximum number of phases to label. With more, the labels would be illegible, so none is shown. */
 const phasesMax = 24;
 
-/** The phases in a stretch of lab time, in the order in which they begin; those that go on at its start are among them. */
+/** Returns the phases that overlap a range of cluster time, ordered by their start. */
 export function phasesOf(
   flights: readonly Flight[],
   kinds: { readonly [kind: string]: 'sequence' | 'reign' },

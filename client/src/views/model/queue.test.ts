@@ -4,7 +4,7 @@ import { Queue } from './queue.js';
 
 const ada = { id: 'n1', name: 'Ada' };
 
-/** A store that answers when it is told to, as in slow motion. */
+/** A fake store that delays its responses until `settle` is called, as in slow motion. */
 function slowStore() {
   const waiting: (() => void)[] = [];
   const paths: string[] = [];
@@ -42,7 +42,7 @@ function slowStore() {
   return { quorate, paths, asked, settle };
 }
 
-test('pressed twice while the first command is under way, it joins once', async () => {
+test('creates one queue entry when join is called twice before the first call completes', async () => {
   const { quorate, paths, settle } = slowStore();
   const queue = new Queue(quorate, '/q');
   const joins = [queue.join(ada), queue.join(ada)];
@@ -52,7 +52,7 @@ test('pressed twice while the first command is under way, it joins once', async 
   expect(queue.own.value?.number).toBe(1);
 });
 
-test('keeps one watch, however many have joined', async () => {
+test('keeps a single watch on the queue however many clients join', async () => {
   const { quorate, asked, settle } = slowStore();
   const queue = new Queue(quorate, '/q');
   const joined = queue.join(ada);
@@ -68,7 +68,7 @@ test('keeps one watch, however many have joined', async () => {
   expect(queue.own.value?.number).toBe(1);
 });
 
-test('who only follows hears of each that joins, and has no place', async () => {
+test('shows a follower of the queue each new entry without creating one of its own', async () => {
   const { quorate, settle } = slowStore();
   const [screen, queue] = [new Queue(quorate, '/q'), new Queue(quorate, '/q')];
   const [followed, joined] = [screen.follow(), queue.join(ada)];
@@ -78,12 +78,12 @@ test('who only follows hears of each that joins, and has no place', async () => 
   expect(screen.own.value).toBeNull();
 });
 
-test('who could not follow, as nobody led, may try again', async () => {
+test('can follow the queue again after the first attempt fails for lack of a leader', async () => {
   const { quorate, settle } = slowStore();
   const { watch } = quorate;
   const queue = new Queue(quorate, '/q');
-  quorate.watch = () => Promise.reject(new Error('nobody leads'));
-  await expect(queue.follow()).rejects.toThrow('nobody leads');
+  quorate.watch = () => Promise.reject(new Error('no leader'));
+  await expect(queue.follow()).rejects.toThrow('no leader');
   quorate.watch = watch;
   const followed = queue.follow();
   await settle();

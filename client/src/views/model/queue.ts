@@ -2,26 +2,37 @@ import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { queueEntryPrefix } from '@quorate/shared/store';
 import type { QuorateApi, TabInfo, WatchEvent } from '../../api/types.js';
 
-/** Somebody's place in a queue. `number` rises with each that joins, also when all before have gone. `owner` is the node id that the store has recorded. */
+/**
+ * One user's entry in a queue. `number` increases with every join, even after the queue has been empty.
+ * `owner` is the node id that the store recorded.
+ */
 export type Place = { readonly path: string; readonly number: number; readonly owner: string };
 
-/** A place that is gone, and the run that it was in. */
+/** The number of a queue entry whose session expired, and the run that it belonged to. */
 export type LostPlace = { readonly number: number; readonly run: string | null };
 
-/** How long a closed tab keeps its place before servers miss it, in ms that people wait; the store counts in lab time, and not in less than it can tell apart. */
+/**
+ * How long a closed tab keeps its queue entry, in real-time ms. The store measures sessions in cluster time,
+ * so the converted value has the lower bound `minSessionMs`.
+ */
 const awayMs = 5_000;
 const sessionMsMin = 250;
 
 /**
- * A queue in the room's store, as ZooKeeper's recipes have it: an ephemeral, sequential entry for each who joins, which goes when its tab
- * does. Who joins or follows is told of each change from then on.
+ * A queue in the replicated store, following ZooKeeper's recipe: each participant creates an ephemeral
+ * sequential entry, which is deleted when its tab closes. A tab that joins or follows the queue is notified
+ * of every change.
  */
 export class Queue {
-  /** Everybody's places as this tab last heard, the first first; null before it has joined or follows. */
+  /**
+   * The queue's entries in order, as this tab last read them. Null until the tab joins or follows the queue.
+   */
   readonly places: ReadonlySignal<readonly Place[] | null>;
-  /** This tab's own place, as it believes: who slept long believes so until it hears. */
+  /**
+   * This tab's own entry. It can be stale after the tab has been suspended, until the next update arrives.
+   */
   readonly own: ReadonlySignal<Place | null>;
-  /** What this tab has lost since it was away; null once it has joined again. */
+  /** The entry that this tab lost because its session expired. Reset to null when the tab joins again. */
   readonly lost: ReadonlySignal<LostPlace | null>;
   readonly #places: Signal<readonly Place[] | null> = signal(null);
   readonly #own: Signal<Place | null> = signal(null);
@@ -30,14 +41,14 @@ export class Queue {
   readonly #parent: string;
   /** The owner of each entry, by path. */
   readonly #owners = new Map<string, string>();
-  /** In which it has joined. */
+  /** The run in which this tab joined the queue. */
   #run: string | null = null;
   #isJoining = false;
   /** Path of the last place that this tab gave up deliberately. */
   #released: string | null = null;
-  /** A watch is set and has not fired, or is being set. */
+  /** True while a watch is being set or is set and has not fired. */
   #isFollowing = false;
-  /** Watches of before are heeded no more. */
+  /** Numbers the current watch, so that events from earlier watches are ignored. */
   #watch = 0;
 
   constructor(quorate: Pick<QuorateApi, 'submit' | 'watch' | 'status'>, parent: string) {
@@ -48,7 +59,10 @@ export class Queue {
     this.lost = this.#lost;
   }
 
-  /** Once at a time: in slow motion it takes a while. */
+  /**
+   * Joins the queue. Does nothing if this tab has an entry or a join is in progress, which can take a while
+   * in slow motion.
+   */
   async join(self: Pick<TabInfo, 'id' | 'name'>): Promise<void> {
     if (this.#isJoining || this.#own.value !== null) return;
     this.#isJoining = true;
@@ -70,13 +84,16 @@ export class Queue {
     await this.follow();
   }
 
-  /** Hears of all places, with one of its own or without. Each who does costs the log an entry at every change. */
+  /**
+   * Starts watching the queue, whether or not this tab has an entry. Each watcher adds one log entry per
+   * change.
+   */
   async follow(): Promise<void> {
     if (this.#isFollowing) return;
     try {
       await this.#read();
     } catch (error) {
-      // Who asks again shall be heard.
+      // Allow a later call to retry.
       this.#isFollowing = false;
       throw error;
     }
@@ -89,28 +106,29 @@ export class Queue {
     await this.#quorate.submit({ op: 'delete', path: own.path });
   }
 
-  /** At another pace the same lab time is another time for people: the store is told the new one. */
+  /** Sends the store a new session timeout, because its length in cluster time depends on the speed. */
   async changePace(): Promise<void> {
     if (this.#isFollowing) await this.#read();
   }
 
-  /** Each watch fires once: what is there is read by the next one. */
+  /** Reads the queue and sets a new watch, because each watch fires only once. */
   async #read(): Promise<void> {
     this.#isFollowing = true;
     this.#watch += 1;
     const watch = this.#watch;
     const told = ({ index }: WatchEvent): void => {
-      // Away for too long: all places of this tab are gone, and whoever comes next has a higher number.
+      // A null index means that the session expired, which deletes all of this tab's entries.
       if (index === null) this.#forget();
       else if (watch === this.#watch) this.#read().catch(() => this.#forget());
     };
-    // Nobody waits for who has no place: the store's own time will do, and the log has fewer renewals.
+    // A tab without an entry blocks no one, so use the default session timeout, which needs fewer renewals in
+    // the log.
     const session = this.#own.value === null ? {} : { sessionMs: this.#sessionMs() };
     const found = await this.#quorate.watch(this.#parent, told, { of: 'children', ...session });
     if (!found.ok || !('paths' in found)) return;
     const { paths } = found;
     for (const path of paths) if (!this.#owners.has(path)) this.#owners.set(path, await this.#ownerOf(path));
-    // Another one has been told more meanwhile.
+    // Discard this result if a newer read has started.
     if (watch !== this.#watch) return;
     for (const path of this.#owners.keys()) if (!paths.includes(path)) this.#owners.delete(path);
     this.#places.value = paths.map((path) => ({
@@ -119,7 +137,7 @@ export class Queue {
       owner: this.#owners.get(path) ?? '',
     }));
     const own = this.#own.value;
-    // What was read before it joined says nothing of its place.
+    // A read from before this tab joined cannot show whether its entry still exists.
     const isNewer = own !== null && 'index' in found && found.index > own.number;
     if (!isNewer || paths.includes(own.path)) return;
     // This read can show that the place has expired before the notice of the session's expiry arrives.

@@ -7,7 +7,7 @@ import { Recording } from './recording.js';
 import { reduce } from './reduce.js';
 import { emptyView, type ViewState } from './state.js';
 
-/** What the panels show of a view. */
+/** Extracts the parts of a view state that the panels display. */
 const shownOf = ({ nodes, story, happened, landed }: ViewState) => ({
   nodes: [...nodes.values()].map(({ id, lab, observation }) => ({ id, lab, observation })),
   moments: story.moments,
@@ -19,14 +19,14 @@ let events: readonly TraceEvent[] = [];
 
 beforeAll(() => {
   const protocol = findSimulated('raft');
-  if (protocol === null) throw new Error('there is no raft');
-  const told: TraceEvent[] = [];
+  if (protocol === null) throw new Error('The simulator has no protocol named raft.');
+  const traced: TraceEvent[] = [];
   const faults = new Set(faultKinds);
-  runSeed({ protocol, nodes: 5, seed: 7, steps: 1_500, faults, onTrace: (news) => told.push(...news) });
-  events = told.toSorted((a, b) => a.wallMs - b.wallMs);
+  runSeed({ protocol, nodes: 5, seed: 7, steps: 1_500, faults, onTrace: (news) => traced.push(...news) });
+  events = traced.toSorted((a, b) => a.wallMs - b.wallMs);
 });
 
-/** The view as it was live, at each tenth of the time. */
+/** Returns the live view state at each tenth of the run. */
 function live(): readonly { readonly atMs: number; readonly view: ViewState }[] {
   const endMs = events.at(-1)?.wallMs ?? 0;
   const shown: { atMs: number; view: ViewState }[] = [];
@@ -44,11 +44,11 @@ function live(): readonly { readonly atMs: number; readonly view: ViewState }[] 
   return shown;
 }
 
-test('a moment of the past looks as it did then, whichever node was heard of first', () => {
+test('rebuilds the same view state as was shown live, in whichever order the nodes’ traces arrive', () => {
   const shown = live();
   const { clock } = shown.at(-1)?.view ?? emptyView(null);
   const recording = new Recording(simulatedRun);
-  // As they reach somebody who comes late: one node's whole past after the other's.
+  // Add the events as a late joiner receives them: one node's whole history after another's.
   for (const node of new Set(events.map((event) => event.node)))
     recording.add(
       clock,
@@ -58,7 +58,7 @@ test('a moment of the past looks as it did then, whichever node was heard of fir
     expect(shownOf(recording.viewAt(clock, atMs))).toEqual(shownOf(view));
 });
 
-test('who was missed is gone from then on, and there before', () => {
+test('shows a node as running before it went down and as crashed afterwards', () => {
   const { clock } = live().at(-1)?.view ?? emptyView(null);
   const recording = new Recording(simulatedRun);
   recording.add(clock, events);
@@ -71,7 +71,7 @@ test('who was missed is gone from then on, and there before', () => {
   expect(recording.viewAt(clock, endMs + 6).down.size).toBe(0);
 });
 
-test('who comes late hears first who has gone, and tells it at its time all the same', () => {
+test('dates a crash at the node’s last event even if the crash is reported before the events', () => {
   const { clock } = live().at(-1)?.view ?? emptyView(null);
   const recording = new Recording(simulatedRun);
   const endMs = events.at(-1)?.wallMs ?? 0;
@@ -88,12 +88,12 @@ test('who comes late hears first who has gone, and tells it at its time all the 
   expect(gone?.seenMs).toBeLessThanOrEqual(endMs / 2);
 });
 
-test('who is back before the room knows it has not crashed again', () => {
+test('records no second crash when a node’s restart arrives before the room reports its return', () => {
   const { clock } = live().at(-1)?.view ?? emptyView(null);
   const recording = new Recording(simulatedRun);
   recording.add(clock, events);
   const last = events.at(-1);
-  if (last === undefined) throw new Error('there is a run');
+  if (last === undefined) throw new Error('The simulation produced no events.');
   const { node, wallMs, life } = last;
   recording.addDown(clock, wallMs + 1, new Set([node]));
   recording.add(clock, [
@@ -112,13 +112,13 @@ test('who is back before the room knows it has not crashed again', () => {
   expect(moments.slice(-2).map(({ kind }) => kind)).toEqual(['crashed', 'back']);
 });
 
-test('who had little to say went when others missed it, not when it was last heard', () => {
+test('dates the crash of a quiet node at the time a peer lost its link, not at its last event', () => {
   const { clock } = live().at(-1)?.view ?? emptyView(null);
   const recording = new Recording(simulatedRun);
   recording.add(clock, events);
   const last = events.at(-1);
   const other = events.findLast((event) => event.node !== last?.node);
-  if (last === undefined || other === undefined) throw new Error('there is a run');
+  if (last === undefined || other === undefined) throw new Error('The simulation produced no events from two different nodes.');
   const { node: peer, wallMs } = last;
   recording.addDown(clock, wallMs + 2_000, new Set([peer]));
   recording.add(clock, [{ ...other, type: 'peer', peer, up: false, wallMs: wallMs + 1_000 }]);
@@ -129,13 +129,14 @@ test('who had little to say went when others missed it, not when it was last hea
   });
 });
 
-test('who comes late to a run knows from messages when a machine that is gone since told what', () => {
+test('estimates a departed node’s clock offset from message timings when its events arrive late', () => {
   const recording = new Recording(simulatedRun);
   const endMs = events.at(-1)?.wallMs ?? 0;
   const gone = events[0]?.node ?? '';
   const theirs = events.filter(({ node, wallMs }) => node === gone && wallMs < endMs / 2);
   const others = events.filter(({ node }) => node !== gone);
-  // All others have told something just now. The last words of who is gone came just now, too, and are old.
+  // The other nodes' events are current. The departed node's last events also arrived just now, but they are
+  // old.
   const offsets = new Map(others.map(({ node }) => [node, 0]));
   offsets.set(gone, endMs - (theirs.at(-1)?.wallMs ?? 0));
   const told = { ...(live().at(-1)?.view ?? emptyView(null)).clock, offsets };
@@ -144,7 +145,7 @@ test('who comes late to a run knows from messages when a machine that is gone si
   expect(clock?.offsets.get(gone)).toBeLessThan(50);
 });
 
-test('a clock that was set meanwhile moves no other one, however often that is looked at', () => {
+test('keeps the other nodes’ offsets stable when one node’s clock was adjusted during the run', () => {
   const { clock } = live().at(-1)?.view ?? emptyView(null);
   const halfMs = (events.at(-1)?.wallMs ?? 0) / 2;
   const node = events[0]?.node ?? '';

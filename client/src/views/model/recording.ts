@@ -4,44 +4,53 @@ import { localAt, type ViewClock, withMessages } from './clock.js';
 import { reduce } from './reduce.js';
 import { emptyView, heardMax, type ViewState } from './state.js';
 
-/** What was heard of a run, at a moment of this tab's clock: an event, or that a node was gone, or there again. */
+/**
+ * One item of a recording, with its time on this tab's clock: either a trace event or a note that a node went
+ * down or returned.
+ */
 export type Heard = {
   readonly localMs: number;
   readonly what: { readonly event: TraceEvent } | { readonly node: NodeId; readonly isGone: boolean };
 };
 
-/** The view after so many of what was heard. */
+/** The view state after the first `count` items. */
 type Image = { readonly count: number; readonly view: ViewState };
 
-/** Between two images: to show any moment, so many events are reduced at most, which takes some ms. */
+/** Number of items between checkpoints. It bounds the work needed to show any time to a few ms. */
 const imageEvery = 1_000;
-/** What has just happened may still be joined by what comes late from other nodes. */
+/**
+ * Number of recent items that get no checkpoint, because late events from other nodes may still be inserted
+ * among them.
+ */
 const unsettled = 500;
 const lateMs = 300;
 
-/** All that has reached this tab of one run, in the order in which it happened, so that each moment of it can be shown again. */
+/**
+ * Stores the trace events of one run in chronological order, so that the view state at any time can be
+ * rebuilt.
+ */
 export class Recording {
   #heard: Heard[];
-  /** By rising counts; the first is where the recording begins. */
+  /** The checkpoints in ascending order of `count`. The first marks the start of the recording. */
   #images: Image[];
   readonly #gone = new Map<NodeId, Heard>();
-  /** By how much each machine's clock is off, as what was heard is placed. */
+  /** The clock offset of each machine that was used to timestamp the stored items. */
   #offsets: ViewClock['offsets'] = new Map();
 
-  /** All that is kept of it, up to `heardMax`, in the order in which it happened. */
+  /** The stored items in chronological order, at most `maxRecordedItems`. */
   get heard(): readonly Heard[] {
     return this.#heard;
   }
 
-  /** `heard`: what is known of it already, in the order in which it happened. */
+  /** `items` is the initial content, in chronological order. */
   constructor(run: string, heard: readonly Heard[] = []) {
     this.#heard = [...heard];
     this.#images = [{ count: 0, view: emptyView(run) }];
   }
 
   /**
-   * Answers with a better clock where some came long after others that happened later: a view that took them as they came tells them in another order.
-   * Null where all came in time.
+   * Adds a batch of events. If some arrived late or the clock offsets changed, a live view has processed them
+   * in the wrong order, and this returns a corrected clock. Otherwise it returns null.
    */
   add(told: ViewClock, events: readonly TraceEvent[]): ViewClock | null {
     const isLate = this.#add(told, events);
@@ -86,7 +95,10 @@ export class Recording {
     return isLate || told.length > 0 || moved.length > 0;
   }
 
-  /** These are known to be gone now, whatever they themselves could tell. Answers whether one of them had gone long before. */
+  /**
+   * Records which nodes the room currently knows to be down. Returns whether any of them turns out to have
+   * gone down well before now.
+   */
   addDown(clock: ViewClock, localMs: number, down: ReadonlySet<NodeId>): boolean {
     let isLate = false;
     for (const node of down) {
@@ -103,12 +115,13 @@ export class Recording {
   }
 
   /**
-   * It went when others missed it, or when it was last heard: who comes late learns first that it has gone, and its last words afterwards. Answers
-   * whether that changes anything.
+   * Records that a node went down, at the time when a peer lost its link or else at its last event. The time
+   * can be revised, because a late joiner learns of a crash before it receives the node's last events.
+   * Returns whether the recording changed.
    */
   #addGone(clock: ViewClock, node: NodeId, otherwiseMs: number): boolean {
     const before = this.#gone.get(node);
-    // The room may learn late that it is back: that is another life.
+    // Ignore events of later incarnations, because the room may learn of a restart late.
     const life = before && this.#lastOf(node, this.#heard.indexOf(before))?.life;
     const lastMs = this.#lastOf(node, this.#heard.length, life)?.localMs;
     const localMs = this.#missedMs(node, lastMs ?? 0) ?? lastMs ?? otherwiseMs;
@@ -124,7 +137,10 @@ export class Recording {
     return true;
   }
 
-  /** When the first of the others lost its link to a node, and none has found it again. Whoever says little is heard long before. */
+  /**
+   * Returns when the first peer lost its link to a node, unless a link was restored since. This is more
+   * accurate than the last event of a node that emits few events.
+   */
   #missedMs(node: NodeId, sinceMs: number): number | null {
     let missedMs: number | null = null;
     for (let i = this.#heard.length - 1; i >= 0; i--) {
@@ -137,7 +153,10 @@ export class Recording {
     return missedMs;
   }
 
-  /** The last that a node told among so many, in that life or an earlier one. */
+  /**
+   * Returns the time and incarnation of a node's last event among the first `end` items, ignoring
+   * incarnations above `maxIncarnation`.
+   */
   #lastOf(
     node: NodeId,
     end: number,
@@ -151,9 +170,11 @@ export class Recording {
     return null;
   }
 
-  /** What the Stage showed at a moment of this tab's clock, with what it has heard of that moment since. */
+  /**
+   * Rebuilds the view state at a time on this tab's clock, including events for that time that arrived later.
+   */
   viewAt(clock: ViewClock, localMs: number): ViewState {
-    // Whatever the lab does now, then it went on.
+    // Treat the run as not paused at that time, even if it is paused now.
     const then = { ...clock, paused: false };
     const { view } = this.#imageAt(then, this.#placeBehind(localMs));
     return reduce(view, { run: view.run, events: [], nowMs: localMs, down: [...view.down], clock: then });
@@ -168,7 +189,7 @@ export class Recording {
       latest = Math.max(latest, localMs);
     }
     const place = this.#placeBehind(earliest);
-    // Of equal times the one that came first stays first: a node tells in order.
+    // The sort is stable, which preserves the order of one node's events with equal times.
     const behind = [...heard.splice(place), ...news].sort((a, b) => a.localMs - b.localMs);
     for (const item of behind) heard.push(item);
     this.#images = this.#images.filter(({ count }) => count <= place);
@@ -178,10 +199,13 @@ export class Recording {
     return isLate;
   }
 
-  /** The view after `end` of what was heard, from the nearest image on; images are kept on the way. */
+  /**
+   * Returns the view state after the first `end` items. It replays from the nearest checkpoint and stores new
+   * checkpoints along the way.
+   */
   #imageAt(clock: ViewClock, end: number): Image {
     let image = this.#images.findLast(({ count }) => count <= end);
-    if (image === undefined) throw new Error('a recording begins with an image');
+    if (image === undefined) throw new Error('The recording has no initial checkpoint.');
     while (image.count < end) {
       const next = this.#heard.slice(image.count, Math.min(end, image.count + imageEvery));
       image = { count: image.count + next.length, view: replay(clock, image.view, next) };
@@ -200,7 +224,7 @@ export class Recording {
       .map(({ count, view }) => ({ count: count - first.count, view }));
   }
 
-  /** How much was heard of up to a moment, that moment included. */
+  /** Returns the number of items at or before the given time. */
   #placeBehind(localMs: number): number {
     let [from, to] = [0, this.#heard.length];
     while (from < to) {
@@ -212,7 +236,7 @@ export class Recording {
   }
 }
 
-/** Who is gone comes between events: each stretch of events is one batch. */
+/** Applies recorded items to a view state. The events between two up/down items are reduced as one batch. */
 function replay(clock: ViewClock, before: ViewState, heard: readonly Heard[]): ViewState {
   let view = before;
   let events: TraceEvent[] = [];

@@ -5,7 +5,7 @@ import { reduce } from './reduce.js';
 import { othersMax, type RunViews, reduceRuns } from './reduce-runs.js';
 import { emptyView } from './state.js';
 
-/** One step of what a node of `run` may tell. */
+/** Builds a trace event for a node of `run`. `step` selects the type of event. */
 function event(run: string, node: string, step: number, seq: number): TraceEvent {
   const envelope = {
     node,
@@ -36,7 +36,7 @@ function event(run: string, node: string, step: number, seq: number): TraceEvent
 const told = fc.array(
   fc.record({
     run: fc.constantFrom('one', 'two'),
-    // The same node in both: a lab that went from one group to another.
+    // The same node can appear in both runs, as when it moves from one group to another.
     node: fc.constantFrom('a', 'b', 'c'),
     step: fc.nat({ max: 9 }),
   }),
@@ -44,8 +44,8 @@ const told = fc.array(
 );
 const cut = fc.array(fc.nat({ max: 5 }), { maxLength: 20 });
 
-describe('the views of several runs', () => {
-  it('are each what its own events alone make of it, however those of two come mixed', () => {
+describe('reduceRuns', () => {
+  it('gives each run the state that its own events produce, however the events are interleaved', () => {
     fc.assert(
       fc.property(told, cut, (steps, sizes) => {
         const events = steps.map(({ run, node, step }, i) => event(run, node, step, i + 1));
@@ -64,7 +64,7 @@ describe('the views of several runs', () => {
     );
   });
 
-  it('are the same object where nothing has changed, and of the others the same where one has', () => {
+  it('reuses the state objects of runs that have not changed', () => {
     const input = { on: ['one', 'two'], nowMs: 2000, down: [] };
     const before = reduceRuns(new Map(), {
       ...input,
@@ -76,7 +76,7 @@ describe('the views of several runs', () => {
     expect(after.get('two')).toBe(before.get('two'));
   });
 
-  it('hold what is told before the room tells of the run, and of unknown runs only the last', () => {
+  it('keeps events that arrive before their run is announced, but only for the latest unlisted runs', () => {
     const input = { nowMs: 2000, down: [] };
     const early = reduceRuns(new Map(), { ...input, on: [], events: [event('one', 'a', 0, 1)] });
     const known = reduceRuns(early, { ...input, on: ['one'], events: [] });

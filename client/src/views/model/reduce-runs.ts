@@ -3,17 +3,25 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { reduce, type ViewInput } from './reduce.js';
 import { emptyView, type ViewState } from './state.js';
 
-/** Runs that the room does not tell of, or not yet, whose views are kept: what a node tells may come first. */
+/**
+ * Maximum number of view states kept for runs that the room does not list. A node's events can arrive before
+ * the room announces the run.
+ */
 export const othersMax = 4;
 
-/** The view of each run, each with its own nodes, messages and clock. */
+/** The view state of each run, keyed by run id. */
 export type RunViews = ReadonlyMap<RunId, ViewState>;
 
-/** A batch of trace events of any runs; `on` are the runs that the room tells of. */
+/**
+ * A batch of trace events from any number of runs. `activeRuns` lists the runs that the room has announced.
+ */
 export type RunsInput = Required<Pick<ViewInput, 'events' | 'nowMs' | 'down'>> &
   Pick<ViewInput, 'isOneClock'> & { readonly on: readonly RunId[] };
 
-/** The next views, as `reduce` makes them: pure, and the very same object where nothing has changed. Events of two runs never meet. */
+/**
+ * Applies each run's events to that run's view state. It is pure and returns the same map if nothing has
+ * changed.
+ */
 export function reduceRuns(before: RunViews, { on, events, ...input }: RunsInput): RunViews {
   const told = byRun(events);
   const ids = forgetOthers([...new Set([...before.keys(), ...on, ...told.keys()])], on);
@@ -36,7 +44,7 @@ function byRun(events: readonly TraceEvent[]): ReadonlyMap<RunId, readonly Trace
   return told;
 }
 
-/** Only the last ones of those runs that the room does not tell of. */
+/** Returns the run ids without the oldest unlisted runs that exceed `maxUnlistedRuns`. */
 function forgetOthers(ids: readonly RunId[], on: readonly RunId[]): readonly RunId[] {
   const others = ids.filter((run) => !on.includes(run));
   const forgotten = new Set(others.slice(0, Math.max(0, others.length - othersMax)));

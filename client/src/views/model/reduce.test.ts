@@ -50,8 +50,8 @@ const keyframe = (pace: number, paused = false): TraceBody => ({
   paused,
 });
 
-describe('the reduction of trace events', () => {
-  it('gives equal states for equal inputs and leaves the state before as it was', () => {
+describe('reduceView', () => {
+  it('returns equal states for equal inputs and does not modify the previous state', () => {
     const start = feed(emptyView('r1'), [event('a', keyframe(1))]);
     const frozen = structuredClone(start);
     const next = [event('a', { type: 'sent', message: 'a:1:1', to: 'b', info, bytes: 9 })];
@@ -59,20 +59,20 @@ describe('the reduction of trace events', () => {
     expect(start).toEqual(frozen);
   });
 
-  it('keeps what did not change as the same object', () => {
+  it('reuses the objects of nodes that have not changed', () => {
     const start = feed(emptyView('r1'), [event('a', keyframe(1)), event('b', keyframe(1))]);
     const after = feed(start, [event('a', { type: 'state', observation, timers: {} })]);
     expect(after.nodes.get('b')).toBe(start.nodes.get('b'));
     expect(after.nodes.get('a')).not.toBe(start.nodes.get('a'));
   });
 
-  it('ignores events of another run and starts anew with a new run', () => {
+  it('ignores events of another run and resets the state when a new run starts', () => {
     const start = feed(emptyView('r1'), [event('a', keyframe(1))]);
     expect(feed(start, [event('c', keyframe(1), { run: 'r0' })]).nodes.has('c')).toBe(false);
     expect(reduce(start, { run: 'r2', events: [], nowMs: 1 }).nodes.size).toBe(0);
   });
 
-  it('leads a message from sent over waiting to delivered', () => {
+  it('tracks a message from sent through queued to delivered', () => {
     const sent = event('a', { type: 'sent', message: 'm', to: 'b', info, bytes: 9 });
     const arrived = event('b', { type: 'arrived', message: 'm', from: 'a', info, dueAtMs: 40 }, { atMs: 10 });
     const delivered = event('b', { type: 'delivered', message: 'm', from: 'a', info }, { wallMs: 1040 });
@@ -86,7 +86,7 @@ describe('the reduction of trace events', () => {
     ]);
   });
 
-  it('takes no message for one on its way whose receiver has told first that it came', () => {
+  it('does not show a message as in flight if its delivery was reported before its sending', () => {
     const sent = event('a', { type: 'sent', message: 'm', to: 'b', info, bytes: 9 });
     const delivered = event('b', { type: 'delivered', message: 'm', from: 'a', info });
     const state = feed(feed(emptyView('r1'), [delivered]), [sent]);
@@ -94,7 +94,7 @@ describe('the reduction of trace events', () => {
     expect(state.landed).toMatchObject([{ id: 'm', from: 'a', to: 'b', end: 'delivered' }]);
   });
 
-  it('ends a lost message with its reason, never before it was sent', () => {
+  it('records why a message was lost and never dates the loss before the sending', () => {
     const sent = event('a', { type: 'sent', message: 'm', to: 'b', info, bytes: 9 }, { wallMs: 1000 });
     const lost = event(
       'b',
@@ -106,7 +106,7 @@ describe('the reduction of trace events', () => {
     expect(flight?.endMs).toBeGreaterThanOrEqual(flight?.sentMs ?? Number.POSITIVE_INFINITY);
   });
 
-  it('loses what waited in the inbox of a node that crashes', () => {
+  it('marks the messages queued at a node as lost when it crashes', () => {
     const arrived = event('b', { type: 'arrived', message: 'm', from: 'a', info, dueAtMs: 40 });
     const view = feed(emptyView('r1'), [arrived, event('b', { type: 'crashed', why: 'closed' })]);
     expect(inboxOf(view, 'b')).toEqual([]);
@@ -114,7 +114,7 @@ describe('the reduction of trace events', () => {
     expect(view.nodes.get('b')?.lab).toBe('crashed');
   });
 
-  it('does not let a late event of an earlier life raise the dead', () => {
+  it('keeps a node crashed when a late event from an earlier incarnation arrives', () => {
     const later = { life: 2 };
     const crashed = event('a', { type: 'crashed', why: 'closed' }, later);
     const view = feed(emptyView('r1'), [event('a', keyframe(1), later), crashed]);
@@ -122,7 +122,7 @@ describe('the reduction of trace events', () => {
     expect(after.nodes.get('a')?.lab).toBe('crashed');
   });
 
-  it('tells a crash once, when the room knows of it and the killed node could not tell', () => {
+  it('logs a crash once when both the room and the node’s trace report it', () => {
     const timers = { election: { setAtMs: 0, dueAtMs: 200 } };
     const start = feed(emptyView('r1'), [event('a', { ...keyframe(1), timers } as TraceBody)]);
     const gone = reduce(start, { run: 'r1', events: [], nowMs: 1500, down: ['a'] });
@@ -135,7 +135,7 @@ describe('the reduction of trace events', () => {
     expect(up.nodes.get('a')?.lab).toBe('running');
   });
 
-  it('tells once that a node is back, in the same life or in a new one that tells so itself', () => {
+  it('records a node’s return once, even if a new incarnation also reports its start', () => {
     const start = feed(emptyView('r1'), [event('a', keyframe(1))]);
     const told = ({ story }: ViewState) => story.moments.map(({ kind }) => kind);
     const gone = reduce(start, { run: 'r1', events: [], nowMs: 1500, down: ['a'] });
@@ -147,12 +147,12 @@ describe('the reduction of trace events', () => {
     expect(told(feed(again, [begun], 1700))).toEqual(['crashed', 'back']);
   });
 
-  it('takes observations from the server instance alone', () => {
+  it('ignores observations from instances other than the server', () => {
     const client = event('a', keyframe(1), { instance: 'client' });
     expect(feed(emptyView('r1'), [client]).nodes.get('a')?.observation ?? null).toBeNull();
   });
 
-  it('stops lab time while paused and scales it by the pace', () => {
+  it('scales cluster time by the speed and stops it while paused', () => {
     const slow = feed(emptyView('r1'), [event('a', keyframe(0.1))]);
     expect(labAt(slow.clock, 1500) - labAt(slow.clock, 1000)).toBeCloseTo(50);
     const pause = event('a', { type: 'pace', pace: 0.1, paused: true }, { wallMs: 2000 });
@@ -160,7 +160,7 @@ describe('the reduction of trace events', () => {
     expect(labAt(paused.clock, 9000)).toBe(labAt(paused.clock, 2000));
   });
 
-  it('shows timers on the clock that all panels share', () => {
+  it('converts a node’s timers to the shared view clock', () => {
     const timers = { election: { setAtMs: 500, dueAtMs: 700 } };
     const state = event('a', { type: 'state', observation, timers }, { atMs: 600, wallMs: 1000 });
     const view = feed(feed(emptyView('r1'), [event('a', keyframe(1))]), [state]);
@@ -168,7 +168,7 @@ describe('the reduction of trace events', () => {
     expect(view.nodes.get('a')?.timers['election']).toEqual({ setMs: now - 100, dueMs: now + 100 });
   });
 
-  it('brings machines whose clocks differ onto one clock', () => {
+  it('maps events from machines with different wall clocks onto one clock', () => {
     const view = feed(emptyView('r1'), [
       event('a', keyframe(1), { wallMs: 1000 }),
       event('b', keyframe(1), { wallMs: 900_000 }),
@@ -180,7 +180,7 @@ describe('the reduction of trace events', () => {
     expect(after.nodes.get('a')?.sinceMs).toBe(after.nodes.get('b')?.sinceMs);
   });
 
-  it('joins followers of one leader into one sentence and counts repeated notes', () => {
+  it('merges the followers of one leader into one log item and counts repeated notes', () => {
     const follows: TraceBody = { type: 'role', role: 'follower', reign: 3, leader: 'c' };
     const note: TraceBody = { type: 'note', code: 'vote-refused', data: { to: 'c' } };
     const view = feed(emptyView('r1'), [
@@ -196,7 +196,7 @@ describe('the reduction of trace events', () => {
     expect(view.happened[0]?.data['nodes']).toBe('a b');
   });
 
-  it('says of nobody that they follow somebody who has crashed, whichever is told first', () => {
+  it('never logs a node as following a leader that has already crashed, in either order of arrival', () => {
     const follows = event(
       'a',
       { type: 'role', role: 'follower', reign: 3, leader: 'c' },
@@ -211,7 +211,7 @@ describe('the reduction of trace events', () => {
     expect(told({ ...follows, atMs: 100, wallMs: 1_100 }, crashed)).toEqual(['role:follower', 'crashed']);
   });
 
-  it('says the refusals of one election in one sentence, and the tries of a node that can’t win in one', () => {
+  it('merges the vote refusals of one election, and a candidate’s repeated attempts, into single log items', () => {
     const refused = (reason: string): TraceBody => ({
       type: 'note',
       code: 'pre-vote-refused',
@@ -235,7 +235,7 @@ describe('the reduction of trace events', () => {
     ]);
   });
 
-  it('says who suspects a node in one sentence, and a later suspicion in another', () => {
+  it('merges nearby suspicions of one node into one log item and logs later ones separately', () => {
     const suspects: TraceBody = {
       type: 'note',
       code: 'node-suspected',
@@ -262,33 +262,33 @@ describe('the reduction of trace events', () => {
     ]);
   });
 
-  it('says nothing of the beginning and the end of what a server stands on', () => {
+  it('does not log the start, role or stop of an auxiliary instance', () => {
     const role: TraceBody = { type: 'role', role: 'detector', reign: 0, leader: null };
     const bodies: readonly TraceBody[] = [{ type: 'started', recovered: false }, role, { type: 'stopped' }];
     const events = bodies.map((body) => event('a', body, { instance: 'detector' }));
     expect(feed(emptyView('r1'), events).happened).toEqual([]);
   });
 
-  it('counts the protocol’s messages a second, not the heartbeats of the failure detector below', () => {
+  it('excludes the failure detector’s heartbeats from the message rate', () => {
     const sent = (instance: string, message: string) =>
       event('a', { type: 'sent', message, to: 'b', info, bytes: 9 }, { instance });
     const all = [sent('server', 'm'), sent('detector', 'p'), sent('detector', 'q')];
     expect(feed(emptyView('r1'), all, 1_000).traffic.perSecond).toBe(1);
   });
 
-  it('knows in which of a node’s inboxes a message waits', () => {
+  it('assigns a queued message to the inbox of the receiving instance', () => {
     const sent = event('a', { type: 'sent', message: 'm', to: 'b', info, bytes: 9 }, { instance: 'client' });
     const arrived = event('b', { type: 'arrived', message: 'm', from: 'a', info, dueAtMs: 30 });
     const view = feed(emptyView('r1'), [sent, arrived]);
     expect(inboxOf(view, 'b').map(({ instance }) => instance)).toEqual(['server']);
   });
 
-  it('says nothing of the roles of clients', () => {
+  it('does not log the role changes of clients', () => {
     const role: TraceBody = { type: 'role', role: 'client', reign: 0, leader: 'b' };
     expect(feed(emptyView('r1'), [event('a', role, { instance: 'client' })]).happened).toEqual([]);
   });
 
-  it('bounds everything it keeps', () => {
+  it('limits the numbers of in-flight messages, completed messages and log items', () => {
     const many = Array.from({ length: 5000 }, (_, i) => [
       event('a', { type: 'sent', message: `s${i}`, to: 'b', info, bytes: 1 }),
       event('a', { type: 'sent', message: `d${i}`, to: 'b', info, bytes: 1 }),
@@ -301,7 +301,7 @@ describe('the reduction of trace events', () => {
     expect(view.happened.length).toBe(happenedMax);
   });
 
-  it('shows no message for ever whose end was left out, in a pause neither; what waits in an inbox stays', () => {
+  it('expires an in-flight message whose end was never reported, even while paused, but keeps queued ones', () => {
     const arrived: TraceBody = { type: 'arrived', message: 'm2', from: 'a', info, dueAtMs: 50 };
     const view = feed(emptyView('r1'), [
       event('a', keyframe(1, true)),
@@ -312,10 +312,10 @@ describe('the reduction of trace events', () => {
     expect([...feed(view, [], 9000).flights.keys()]).toEqual(['m2']);
   });
 
-  it('counts what was left out, by the numbers of each life, whatever way they came', () => {
+  it('counts the missing events of each incarnation, and lowers the count when they arrive late', () => {
     const role: TraceBody = { type: 'role', role: 'leader', reign: 1, leader: 'a' };
     const view = feed(emptyView('r1'), [
-      // Who comes late sees at once how much there has been.
+      // The keyframe's count shows a late joiner how many events it has missed.
       event('a', keyframe(1), { count: 40 }),
       event('a', { type: 'gap', missing: 6, reports: 0 }, { count: 50 }),
       event('a', { type: 'timerFired', timer: 'election' }, { count: 51 }),
@@ -330,7 +330,7 @@ describe('the reduction of trace events', () => {
     expect(notShown(later.tallies)).toEqual({ events: 50, reports: 0 });
   });
 
-  it('says how much of what can prove a broken rule is lost, on the way or at its node', () => {
+  it('counts the invariant reports that were lost in transit or dropped by their node', () => {
     const applied: TraceBody = { type: 'applied', first: 1, last: 1, digest: 'd' };
     const view = feed(emptyView('r1'), [
       event('a', applied, { count: 1, report: 1 }),
@@ -340,7 +340,7 @@ describe('the reduction of trace events', () => {
     expect(notShown(view.tallies)).toEqual({ events: 5, reports: 5 });
   });
 
-  it('takes what was told of an earlier life late for what it is: it changes nothing of the node that is', () => {
+  it('orders late deliveries from an earlier incarnation correctly and ignores that incarnation’s crash', () => {
     const delivery = { type: 'delivery', origin: 'b', incarnation: 1, bytes: 1, digest: 'd' } as const;
     const told = (sequence: number, isRecovered: boolean): TraceBody => ({
       ...delivery,
@@ -354,20 +354,20 @@ describe('the reduction of trace events', () => {
       event('a', told(3, false), { life: 2 }),
       event('a', told(1, false)),
       event('a', told(2, false)),
-      event('a', { type: 'crashed', why: 'a rule of its own broke' }),
+      event('a', { type: 'crashed', why: 'an internal assertion failed' }),
     ]);
     expect(view.nodes.get('a')?.lab).toBe('running');
     expect(view.deliveries.get('a')?.shown.map(({ preview }) => preview)).toEqual(['1', '2', '3']);
   });
 
-  it('shows no node as running for a start of which it hears late, when its tab is gone', () => {
+  it('does not show a node as running when its start is reported after its tab has closed', () => {
     const down = { run: 'r1', nowMs: 1000, down: ['a'] };
     const start = reduce(emptyView('r1'), { ...down, events: [] });
     const view = reduce(start, { ...down, events: [event('a', { type: 'started', recovered: false })] });
     expect(view.nodes.get('a')?.lab).toBe('crashed');
   });
 
-  it('puts a sentence of which it hears late among what was said at its time', () => {
+  it('inserts a late log item at its chronological position', () => {
     const role = (reign: number): TraceBody => ({ type: 'role', role: 'leader', reign, leader: 'a' });
     const view = feed(emptyView('r1'), [
       event('a', role(3), { wallMs: 60_000 }),
@@ -379,7 +379,7 @@ describe('the reduction of trace events', () => {
     expect(new Set(view.happened.map(({ key }) => key)).size).toBe(4);
   });
 
-  it('keeps sentences in the order of time, and lets a range grow as long as nothing else happens', () => {
+  it('keeps log items in time order and extends a commit range only while no other event intervenes', () => {
     const committed = (first: number, last: number): TraceBody => ({
       type: 'note',
       code: 'committed',
@@ -406,7 +406,10 @@ describe('the reduction of trace events', () => {
   });
 });
 
-/** What a replica tells that has executed so far, and has these batches, to each of which so many have committed. */
+/**
+ * Builds a PBFT state event for a replica that has executed up to `executed` and holds `batches`, each with
+ * `commits` commits.
+ */
 const replica = (executed: number, batches: Readonly<Record<number, string>>, commits = 3): TraceBody => {
   const shown = Object.entries(batches).map(([place, digest]): SlotShown => {
     const sequence = Number(place);
@@ -417,7 +420,7 @@ const replica = (executed: number, batches: Readonly<Record<number, string>>, co
   return { type: 'state', observation: { ...observation, slots }, timers: {} };
 };
 
-test('what each node holds is kept place by place, so that it can be held against the others’', () => {
+test('records each node’s store and batch digests by position for comparison with other nodes', () => {
   const state = feed(emptyView('r1'), [
     event('a', { type: 'applied', first: 1, last: 3, digest: 'z', earlier: [[2, 'y']] }),
     event('a', replica(1, { 1: 'p' })),
@@ -433,7 +436,7 @@ test('what each node holds is kept place by place, so that it can be held agains
   ]);
 });
 
-test('whom a liar told another batch is apart until a checkpoint’s state has taken it past that number', () => {
+test('shows a replica with a conflicting batch as divergent until a state transfer skips that sequence number', () => {
   const nodes = ['a', 'b', 'd'];
   const apart = { place: 7, nodes: ['d'] };
   const told = feed(emptyView('r1'), [
@@ -442,17 +445,17 @@ test('whom a liar told another batch is apart until a checkpoint’s state has t
     ...['a', 'b'].map((node) => event(node, replica(16, { 16: 'last' }))),
   ]);
   expect(firstApart(told.batches, nodes)).toEqual(apart);
-  // It has forgotten its batches for a stable checkpoint, and still lacks the state there.
+  // The replica has discarded its batches for a stable checkpoint but has not fetched the state yet.
   const fetching = feed(told, [event('d', replica(6, {}))]);
   expect(firstApart(fetching.batches, nodes)).toEqual(apart);
   const installed = { type: 'snapshot', phase: 'installed', index: 16, peer: null, bytes: 1 } as const;
-  // A checkpoint that is not stable yet leaves it what it had.
+  // If the checkpoint is not stable yet, the replica still holds its old batches.
   for (const left of [{}, { 7: 'another', 16: 'another' }]) {
     const caughtUp = feed(fetching, [event('d', installed), event('d', replica(16, left, 0))]);
     expect(firstApart(caughtUp.batches, nodes)).toBeNull();
     expect([...(caughtUp.batches.get('a')?.keys() ?? [])]).toEqual([7, 16]);
   }
-  // Who executes faster than it tells has passed nothing by that: what it has told stays.
+  // A replica that executes faster than it reports has skipped nothing, so its earlier digests remain.
   const faster = feed(told, [event('a', replica(40, { 40: 'later' }))]);
   expect([...(faster.batches.get('a')?.keys() ?? [])]).toEqual([7, 16, 40]);
   expect(firstApart(faster.batches, nodes)).toEqual(apart);

@@ -28,22 +28,25 @@ import {
 } from './state.js';
 import { count, notShown, type Tallies } from './tallies.js';
 
-/** A batch of trace events as it reached this tab at `nowMs` of its clock; `run` is the room's current run, if known. */
+/**
+ * A batch of trace events that reached this tab at `nowMs` on its own clock. `run` is the room's current run,
+ * if known.
+ */
 export type ViewInput = {
   readonly run: RunId | null;
   readonly events: readonly TraceEvent[];
   readonly nowMs: number;
-  /** Nodes that the room knows to be gone: a node that was killed could not record it. */
+  /** The nodes that the room knows to be down. A node that was killed cannot record its own crash. */
   readonly down?: readonly NodeId[];
-  /** All nodes tell the time by this tab's clock: they are in one page. */
+  /** True if all nodes run in this page and therefore share its clock. */
   readonly isOneClock?: boolean;
-  /** Where what was heard before is gone through again: the clock as it is known by now. */
+  /** The clock to use when replaying recorded events, instead of estimating offsets from this batch. */
   readonly clock?: ViewClock;
 };
 
 /**
- * The next view state. Pure: equal states and inputs give equal states. What did not change is the same object as before,
- * so that a view can skip it. Events of another run are ignored; a new run starts an empty view.
+ * Returns the view state after a batch of trace events. It is pure and reuses unchanged parts, so that views
+ * can skip them. Events of other runs are ignored, and a new run starts from an empty state.
  */
 export function reduce(before: ViewState, input: ViewInput): ViewState {
   const isNewRun = input.run !== null && input.run !== before.run;
@@ -62,7 +65,7 @@ export function reduce(before: ViewState, input: ViewInput): ViewState {
   return draft.finish();
 }
 
-/** An event that is this old when it arrives is history, such as the setup of an exercise. */
+/** An event that is this old when it arrives is history, such as the setup of a challenge. */
 const historyAgeMs = 1_000;
 
 /** Returns the local time up to which messages count as seen when they happened, so that they are not animated as new. */
@@ -72,7 +75,7 @@ function historyBeforeMs({ clock, isOneClock, nowMs }: ViewInput): number {
   return isOneClock ? nowMs - historyAgeMs : Number.NEGATIVE_INFINITY;
 }
 
-/** One node's events come after the other's, whichever happened first. Of equal times the first stays first. */
+/** Sorts a batch by time, because it arrives grouped by node. Events with equal times keep their order. */
 function inTime(clock: ViewClock, events: readonly TraceEvent[]): readonly TraceEvent[] {
   const timed = events.map((event) => ({ event, atMs: localAt(clock, event.node, event.wallMs) }));
   return timed.sort((a, b) => a.atMs - b.atMs).map(({ event }) => event);
@@ -81,7 +84,7 @@ function inTime(clock: ViewClock, events: readonly TraceEvent[]): readonly Trace
 type TallyOf = Tallies extends ReadonlyMap<string, infer Tally> ? Tally : never;
 type Life = { readonly node: NodeId; readonly life: number };
 
-/** One batch's work: copies each part of the state at most once. */
+/** Applies one batch of events to a view state, copying each part of the state at most once. */
 class Draft {
   #state: ViewState;
   #nodes: Map<NodeId, NodeView> | null = null;
@@ -105,7 +108,7 @@ class Draft {
     this.#takePace(event, localMs);
     const atMs = labAt(this.#state.clock, localMs);
     if (this.#takeMessage(event, atMs, localMs <= this.#historyBeforeMs ? localMs : this.#nowMs)) return;
-    // The room may have told of the crash before the trace did.
+    // The room may have reported the crash before the trace did.
     const wasDown = event.type === 'crashed' && this.#node(event.node)?.lab === 'crashed';
     this.#takeNode(event, atMs);
     const story = hear(this.#state.story, event, { atMs, seenMs: localMs });
@@ -114,7 +117,10 @@ class Draft {
     if (said !== null) this.#state = withHappening(this.#state, said);
   }
 
-  /** A node that has gone down without a word crashed now. */
+  /**
+   * Marks the given nodes as crashed now unless their traces already reported it, and marks nodes that are no
+   * longer listed as returned.
+   */
   takeDown(down: readonly NodeId[]): void {
     const atMs = labAt(this.#state.clock, this.#nowMs);
     for (const id of down) {
@@ -151,7 +157,7 @@ class Draft {
     if (next !== this.#state.clock) this.#state = { ...this.#state, clock: next };
   }
 
-  /** True when the event was about a message. */
+  /** Applies the event if it concerns a message, and returns whether it did. */
   #takeMessage(event: TraceEvent, atMs: number, seenMs: number): boolean {
     switch (event.type) {
       case 'sent':
@@ -227,7 +233,10 @@ class Draft {
     }
   }
 
-  /** At real time its state comes a moment later: who goes back to "Ada leads" must see her lead. */
+  /**
+   * Applies a role change immediately. The full state follows slightly later, but jumping to an election must
+   * already show the new leader.
+   */
   #takeRole(event: TraceEvent & { readonly type: 'role' }, atMs: number): void {
     const node = this.#node(event.node);
     if (node?.life !== event.life || node.observation === null) return;
@@ -236,7 +245,9 @@ class Draft {
     this.#change(event, () => ({ ...node, observation, reigns: withSpan(node.reigns, atMs, reign) }));
   }
 
-  /** The news of a sequence number in this event, since the one before. */
+  /**
+   * Adds an event log item if a PBFT sequence number has reached a new phase since the node's previous state.
+   */
   #takeSlots(event: TraceEvent & { readonly type: 'state' }, atMs: number): void {
     const node = this.#node(event.node);
     const before = node?.life === event.life ? node.observation : null;
@@ -249,24 +260,33 @@ class Draft {
     if (stores !== this.#state.stores) this.#state = { ...this.#state, stores };
   }
 
-  /** An observation tells of the newest sequence numbers alone, and of each node others. */
+  /**
+   * Accumulates a node's batch digests, because each observation covers only its most recent sequence
+   * numbers.
+   */
   #takeBatches(node: NodeId, { slots }: Observation): void {
     if (slots === undefined) return;
-    // A checkpoint's state may have taken it past batches that it has, and that too few have committed.
+    // A state transfer can skip batches that the node holds but that never got a quorum of commits.
     const isOwn = ({ phase, commits }: SlotShown): boolean => phase !== 'executed' || commits >= slots.quorum;
     const told = slots.shown.filter(isOwn).map(({ sequence, digest }) => [sequence, digest] as const);
     const batches = withContents(this.#state.batches, node, told);
     if (batches !== this.#state.batches) this.#state = { ...this.#state, batches };
   }
 
-  /** With a checkpoint's state a node passes batches that it had not executed: what it had there counts no more. */
+  /**
+   * Discards the digests of the batches that a node had not executed, after a state transfer has skipped
+   * them.
+   */
   #passBatches(node: NodeId): void {
     const executed = this.#node(node)?.observation?.slots?.executed ?? 0;
     const batches = withoutPlaces(this.#state.batches, node, (place) => place > executed);
     if (batches !== this.#state.batches) this.#state = { ...this.#state, batches };
   }
 
-  /** A start of which this tab hears late is no sign that the node is there: it may have gone since. */
+  /**
+   * Returns a node's state after a `started` event. A late event does not revive a node that has gone down
+   * since.
+   */
   #begins(node: NodeView, { node: id, life }: Life): Pick<NodeView, 'lab' | 'life'> {
     const isGone = this.#state.down.has(id) && life === node.life;
     return { lab: isGone ? node.lab : 'running', life };
@@ -309,7 +329,7 @@ class Draft {
     return this.#state.down.has(node) ? { ...made, lab: 'crashed' } : made;
   }
 
-  /** An event of an earlier life, come late, changes nothing. */
+  /** Updates a node's view, ignoring late events from an earlier incarnation. */
   #change(event: Life, change: (node: NodeView) => NodeView): void {
     const node = this.#node(event.node) ?? this.#newNode(event);
     if (event.life < node.life) return;
@@ -318,13 +338,16 @@ class Draft {
   }
 }
 
-/** A node of which nothing is known yet. */
+/** Returns the initial view of a node that has reported nothing yet. */
 export function newNode(id: NodeId, life: number): NodeView {
   const unknown = { observation: null, digest: null, timers: {}, reigns: [], leases: noLeases };
   return { id, life, lab: 'running', sinceMs: 0, ...unknown };
 }
 
-/** A node's timers on the view's clock: the event that tells of them stands at `nodeMs` here and `viewMs` there. */
+/**
+ * Converts a node's timers to the view's clock. The event that reported them has the time `nodeMs` at the
+ * node and `viewMs` in the view.
+ */
 function onView(
   timers: { readonly [timer: string]: RunningTimer },
   nodeMs: number,
@@ -351,7 +374,7 @@ function countTraffic(traffic: Traffic, sent: number, nowMs: number): Traffic {
   return { sinceMs: nowMs, counted: 0, perSecond: Math.round((counted * 1000) / elapsedMs) };
 }
 
-/** Messages in `node`'s inbox, the next one due first. */
+/** Returns the messages queued at `node`, ordered by due time. */
 export function inboxOf(state: ViewState, node: NodeId): readonly Flight[] {
   const waiting = [...state.flights.values()].filter(
     (flight) => flight.to === node && flight.end === 'waiting',
@@ -359,7 +382,10 @@ export function inboxOf(state: ViewState, node: NodeId): readonly Flight[] {
   return waiting.sort((a, b) => (a.endMs ?? 0) - (b.endMs ?? 0));
 }
 
-/** Whether no other has to come before it: messages of one sender reach an instance in their order. */
+/**
+ * Returns whether a message is the next one from its sender to its receiving instance. Links deliver in
+ * order.
+ */
 export function isFirst(state: ViewState, { id, from, to, instance }: Flight): boolean {
   const first = inboxOf(state, to).find((other) => other.from === from && other.instance === instance);
   return first === undefined || first.id === id;

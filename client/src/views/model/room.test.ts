@@ -34,20 +34,20 @@ const status: Status = {
 const [a, b, c] = [tab('a'), tab('b'), tab('c')];
 const closed = (id: string): TabInfo => tab(id, { presence: 'crashed', lab: 'crashed' });
 
-it('finds a closed tab, which calm can’t bring back, apart from a crash by button', () => {
+it('lists voters whose tab is closed, but not those crashed with the Crash button', () => {
   const tabs = [a, tab('b', { lab: 'crashed' }), closed('c'), closed('d')];
   expect(closedVoters(status, tabs).map(({ id }) => id)).toEqual(['c']);
 });
 
-describe('the counts above the tabs', () => {
-  it('are those of the rows: closed voters vote, who has left is not counted as a tab', () => {
+describe('countTabs', () => {
+  it('counts absent voters as voters and does not count departed tabs as present', () => {
     const tabs = [a, closed('b'), tab('c', { presence: 'left' }), tab('d'), tab('e', { presence: 'left' })];
     expect(countTabs(tabs, status.voters)).toEqual({ here: 2, vote: 3, watch: 1, closed: 1 });
   });
 });
 
-describe('what a command waits for', () => {
-  it('is a majority where voters are closed or crashed, before it is a leader', () => {
+describe('commandWaitReason', () => {
+  it('reports a missing majority in preference to a missing leader', () => {
     expect(waitsFor({ ...status, leader: null }, [a, closed('b'), tab('c', { lab: 'crashed' })])).toBe(
       'no-majority',
     );
@@ -57,7 +57,7 @@ describe('what a command waits for', () => {
     expect(waitsFor({ ...status, paused: true }, [a, b, c])).toBe('paused');
   });
 
-  it('is a majority of the next voters, too, while they change', () => {
+  it('also requires a majority of the incoming voters during a membership change', () => {
     const changing = { ...status, incoming: ['a', 'd', 'e'] };
     expect(waitsFor(changing, [a, b, c])).toBe('no-majority');
   });

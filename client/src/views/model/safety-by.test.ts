@@ -3,7 +3,7 @@ import type { Safety } from '../../api/types.js';
 import { newClock } from './clock.js';
 import { safetyBy } from './safety-by.js';
 
-test('a rule holds until the second of two reports that can’t both be true, and is broken from then on', () => {
+test('shows an invariant as holding until the second of two conflicting reports, and as violated afterwards', () => {
   const side = (node: string, wallMs: number) => ({
     value: node,
     nodes: [node],
@@ -17,7 +17,7 @@ test('a rule holds until the second of two reports that can’t both be true, an
   const safety: Safety = {
     ...{ run: 'r', rules: [rule], missing: 0, reporters: 2, liarsTolerated: 0, leftOut: [] },
   };
-  // b's machine is 500 ms behind.
+  // The clock of b's machine is 500 ms behind.
   const clock = { ...newClock(), offsets: new Map([['b', 500]]) };
   const at = (localMs: number) => safetyBy(safety, clock, localMs).rules[0]?.verdict;
   expect([at(500), at(2_200), at(2_500)]).toEqual(['holds', 'holds', 'broken']);

@@ -2,10 +2,13 @@ import type { RuleVerdict } from '@quorate/shared/check';
 import type { Safety } from '../../api/types.js';
 import { localAt, type ViewClock } from './clock.js';
 
-/** Moments are written in fractions of it. */
+/** Tolerance for comparing event times, which are rounded to a fraction of a millisecond. */
 const roundedMs = 1;
 
-/** What could be said of the rules by a moment of this tab's clock: one is broken once two of the reports are there that can't both be true. */
+/**
+ * Returns the status of the invariants as of a time on this tab's clock. An invariant counts as violated once
+ * two conflicting reports have occurred.
+ */
 export function safetyBy(safety: Safety, clock: ViewClock, localMs: number): Safety {
   return { ...safety, rules: safety.rules.map((rule) => ruleBy(rule, clock, localMs)) };
 }

@@ -7,7 +7,10 @@ const cost = (messages: number, bytes: number, writes: number, delays: number): 
   delays,
 });
 
-/** By protocol and voters, as docs/costs.md tells it: asked at the leader, and at another node. */
+/**
+ * The simulator's cost of one command by protocol and number of voters, as listed in docs/costs.md. Each pair
+ * gives the cost when submitted at the leader and at another node.
+ */
 const counted: {
   readonly [protocol: string]: { readonly [voters: number]: readonly [atLeader: Cost, elsewhere: Cost] };
 } = {
@@ -48,7 +51,10 @@ const counted: {
   },
 };
 
-/** What the simulator counts of a command, to hold a room's count against; undefined where it has not counted. */
+/**
+ * Returns the simulator's cost of one command, for comparison with a room's measurement. Returns undefined if
+ * there is no data for the configuration.
+ */
 export function simulatedCost(protocol: string, voters: number, isElsewhere: boolean): Cost | undefined {
   return counted[protocol]?.[voters]?.[isElsewhere ? 1 : 0];
 }

@@ -16,8 +16,8 @@ function seen(executed: number, phases: { readonly [sequence: number]: SlotPhase
   return { ...noLog, role: 'backup', slots, detail: {} };
 }
 
-describe('what is told of a sequence number', () => {
-  it('is each phase, once', () => {
+describe('detectSlotProgress', () => {
+  it('reports each phase of a sequence number once', () => {
     expect(slotNews(seen(1, {}), seen(1, { 2: 'pre-prepared' }))).toMatchObject({ phase: 'pre-prepared' });
     expect(slotNews(seen(1, { 2: 'pre-prepared' }), seen(1, { 2: 'prepared' }))?.phase).toBe('prepared');
     expect(slotNews(seen(1, { 2: 'prepared' }), seen(2, { 2: 'executed' }))?.phase).toBe('executed');
@@ -25,14 +25,14 @@ describe('what is told of a sequence number', () => {
     expect(slotNews(seen(1, { 2: 'prepared' }), seen(1, { 2: 'committed' }))).toBeNull();
   });
 
-  it('begins anew in another view, but for what was executed', () => {
+  it('reports the phases again in a new view unless the sequence number was already executed', () => {
     expect(slotNews(seen(1, { 2: 'prepared' }), seen(1, { 2: 'pre-prepared' }, 1))?.phase).toBe(
       'pre-prepared',
     );
     expect(slotNews(seen(2, { 2: 'executed' }), seen(2, { 2: 'executed' }, 1))).toBeNull();
   });
 
-  it('is nothing where several come further at once, or a node is first heard of', () => {
+  it('reports nothing when several sequence numbers advance at once, or on a node’s first observation', () => {
     expect(slotNews(seen(1, {}), seen(1, { 2: 'prepared', 3: 'prepared' }))).toBeNull();
     expect(slotNews(null, seen(1, { 2: 'prepared' }))).toBeNull();
   });

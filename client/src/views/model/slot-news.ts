@@ -1,6 +1,9 @@
 import type { Observation, SlotPhase, SlotShown } from '@quorate/shared/core';
 
-/** The phases of a sequence number, in their order; `committed` is executed next. */
+/**
+ * The PBFT phases that appear in the event log, in order. `committed` is omitted, because execution follows
+ * it directly.
+ */
 const told: readonly SlotPhase[] = ['pre-prepared', 'prepared', 'executed'];
 
 export type SlotNews = {
@@ -10,12 +13,12 @@ export type SlotNews = {
 };
 
 /**
- * The sequence number that has come one phase further at a node, or null: where several have at once, nobody could read so
- * many sentences, and the strips show them.
+ * Returns the sequence number that has advanced a phase between two observations of a node. Returns null if
+ * none or several have, because the log strips show bulk progress more legibly.
  */
 export function slotNews(before: Observation | null, after: Observation): SlotNews | null {
   const { slots } = after;
-  // The log that a node has when it is first heard of is no news.
+  // A node's first observation has nothing to compare with.
   if (before?.slots === undefined || slots === undefined) return null;
   const was = new Map(before.slots.shown.map((slot) => [slot.sequence, slot] as const));
   const { executed } = before.slots;
@@ -30,7 +33,7 @@ export function slotNews(before: Observation | null, after: Observation): SlotNe
   return phase === undefined ? null : { phase, slot, quorum: slots.quorum };
 }
 
-/** How many of the phases that are told it has behind it, less one. */
+/** Returns the index of the last logged phase that a slot has reached, or -1 if there is none. */
 function rank({ phase }: SlotShown): number {
   if (phase === 'committed' || phase === 'tentative') return told.indexOf('prepared');
   return told.indexOf(phase);

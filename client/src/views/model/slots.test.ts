@@ -21,13 +21,13 @@ const slots: SlotsShown = {
   shown: [slot(12, 'executed', 4, 4), slot(13, 'committed', 4, 3), slot(14, 'prepared', 3, 2)],
 };
 
-describe('a sequence number at a node', () => {
-  it('has bars that are full at the quorum, however many more agree', () => {
+describe('slotCellAt', () => {
+  it('caps the prepare and commit counts at the quorum size', () => {
     expect(slotCellAt(slots, 13)).toMatchObject({ prepares: 3, commits: 3, isSolid: true });
     expect(slotCellAt(slots, 14)).toMatchObject({ prepares: 3, commits: 2, isSolid: false });
   });
 
-  it('is not solid while it is executed tentatively alone', () => {
+  it('does not draw a tentatively executed slot as solid', () => {
     const tentative = { ...slots, shown: [slot(13, 'tentative', 3, 1)] };
     expect(slotCellAt(tentative, 13)).toMatchObject({ isSolid: false });
   });
@@ -42,34 +42,34 @@ describe('a sequence number at a node', () => {
     [21, 'free'],
     [24, 'free'],
     [25, 'outside'],
-  ])('%i is %s', (sequence, kind) => {
+  ])('classifies sequence number %i as %s', (sequence, kind) => {
     expect(slotCellAt(slots, sequence).kind).toBe(kind);
   });
 });
 
-describe('a replica', () => {
+describe('missingSequenceOf', () => {
   const after = (...shown: readonly SlotShown[]) => lackedBy({ ...slots, shown });
 
-  it('lacks the next number where a later one is committed and it is not', () => {
+  it('returns the next sequence number if it is uncommitted while a later one is committed', () => {
     expect(after(slot(13, 'pre-prepared', 2, 0), slot(14, 'committed', 4, 4))).toBe(13);
     expect(after(slot(15, 'committed', 4, 4))).toBe(13);
   });
 
-  it('lacks nothing while the agreement goes on in order', () => {
+  it('returns null while sequence numbers commit in order', () => {
     expect(lackedBy(slots)).toBeNull();
     expect(after(slot(13, 'prepared', 3, 1), slot(14, 'pre-prepared', 1, 0))).toBeNull();
     expect(after(slot(12, 'executed', 4, 4))).toBeNull();
   });
 });
 
-describe('the range of several strips', () => {
-  it('begins at the lowest checkpoint and ends a little behind the highest proposal, where the window allows', () => {
+describe('slotRange', () => {
+  it('spans from the lowest checkpoint to just past the highest proposal, within the high watermark', () => {
     expect(slotRange([slots, { ...slots, low: 4, last: 11 }], 12)).toEqual({ first: 3, last: 23 });
     expect(slotRange([{ ...slots, last: 23 }], 12)).toEqual({ first: 7, last: 24 });
     expect(slotRange([slots], 5)).toEqual({ first: 7, last: 21 });
   });
 
-  it('is empty where nothing was proposed', () => {
+  it('returns an empty range before the first proposal', () => {
     expect(slotRange([], 12)).toEqual({ first: 1, last: 0 });
     expect(slotRange([{ ...slots, low: 0, executed: 0, last: 0, shown: [] }], 12)).toEqual({
       first: 1,

@@ -1,21 +1,24 @@
 import type { SlotPhase, SlotShown, SlotsShown } from '@quorate/shared/core';
 
-/** A node's state at a sequence number. */
+/** The display state of one PBFT sequence number at one replica. */
 export type SlotCell =
-  /** At or below its low watermark: in its last stable checkpoint. */
+  /** At or below the low watermark, and therefore covered by the last stable checkpoint. */
   | { readonly kind: 'stable' }
-  /** Executed, above the checkpoint; its counts are no longer told. */
+  /** Executed but above the checkpoint. The replica no longer reports its vote counts. */
   | { readonly kind: 'executed' }
-  /** Between the watermarks, and nothing is known of it. */
+  /** Between the watermarks, with no known proposal. */
   | { readonly kind: 'free' }
-  /** Above the high watermark: nothing is taken there. */
+  /** Above the high watermark, where the replica accepts no proposals. */
   | { readonly kind: 'outside' }
-  /** Proposed; further ones before it are not told one by one. */
+  /** Proposed, but beyond the slots that the replica reports individually. */
   | { readonly kind: 'untold' }
   | {
       readonly kind: 'slot';
       readonly slot: SlotShown;
-      /** Lengths of the upper and the lower bar, at most the quorum. */
+      /**
+       * The numbers of prepares and commits, capped at the quorum size. They set the lengths of the upper and
+       * lower bars.
+       */
       readonly prepares: number;
       readonly commits: number;
       readonly isSolid: boolean;
@@ -39,8 +42,9 @@ export function slotCellAt(slots: SlotsShown, sequence: number): SlotCell {
 }
 
 /**
- * The sequence number without which a replica executes nothing more, though a later one is committed there; null where
- * nothing holds it up. Whom a liar has told another batch has to wait for a checkpoint, or another view.
+ * Returns the next sequence number to execute if it is not committed although a later one is, or null
+ * otherwise. A replica that received a different batch from a Byzantine primary is blocked there until a
+ * checkpoint or view change.
  */
 export function lackedBy({ executed, shown }: SlotsShown): number | null {
   const next = executed + 1;
@@ -49,12 +53,14 @@ export function lackedBy({ executed, shown }: SlotsShown): number | null {
   return !isReady(next) && shown.some(({ sequence }) => sequence > next && isReady(sequence)) ? next : null;
 }
 
-/** Free sequence numbers that are shown behind the last, as far as the window goes: of so many columns one each. */
+/**
+ * One in this many columns shows a free sequence number after the last proposal, up to the high watermark.
+ */
 const columnsPerFree = 4;
 
 /**
- * The sequence numbers that the strips of several nodes span: from the lowest watermark, whose checkpoint is shown with them,
- * to some behind the highest that was proposed anywhere. None before the first proposal.
+ * Returns the range of sequence numbers to display for a set of replicas: from just below the lowest
+ * watermark to a few after the highest proposal. The range is empty before the first proposal.
  */
 export function slotRange(
   all: readonly SlotsShown[],

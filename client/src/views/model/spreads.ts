@@ -1,21 +1,29 @@
 import { forgetOldest } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 
-/** How one broadcast went through an overlay: copies that came in anywhere, and how far the last of them had come. */
+/**
+ * How one broadcast spread through an overlay: the total number of copies received and the largest hop count.
+ */
 export type Spread = {
   readonly copies: number;
   readonly hops: number;
-  /** Since its first copy something came in that carries broadcasts without naming them, as a repair does. */
+  /**
+   * True if a message that carries unnamed broadcasts, such as a repair, has arrived since the first copy.
+   * `copies` may then be too low.
+   */
   readonly isUnsure: boolean;
-  /** How many events of the run were missing here when its first copy came. */
+  /** The number of the run's trace events that this tab was missing when the first copy arrived. */
   readonly missedBefore: number;
 };
-/** By the broadcast's name, the newest last. */
+/** Gossip statistics keyed by broadcast name, oldest first. */
 export type Spreads = ReadonlyMap<string, Spread>;
 
 const spreadsMax = 100;
 
-/** With one more message delivered; only payloads that say their broadcast and their round are counted. `missed`: the events that are missing here by now. */
+/**
+ * Updates the statistics for a delivered message. Only payloads that name their broadcast and round are
+ * counted. `missed` returns the number of trace events that this tab is missing.
+ */
 export function withCopy(
   all: Spreads,
   { info }: TraceEvent & { readonly type: 'delivered' },
@@ -39,8 +47,9 @@ export function withCopy(
 }
 
 /**
- * Relative message redundancy (Leitão et al.): copies beyond the one that each of the others needs. Null where it reached
- * nobody else, and where copies may have come that were not counted: `missed` events of the run are missing here by now.
+ * Returns the relative message redundancy (Leitão et al.): the surplus copies per receiving node. Returns
+ * null if the broadcast reached no other node or some copies may be uncounted. `missed` is the number of
+ * trace events that this tab is missing now.
  */
 export function redundancy(spread: Spread, reached: number, missed: number): number | null {
   const { copies, isUnsure, missedBefore } = spread;

@@ -8,18 +8,21 @@ import type { LeaseSpans } from './lease-spans.js';
 import type { Spreads } from './spreads.js';
 import type { Tallies } from './tallies.js';
 
-/** A timer on the view's lab clock. */
+/** A node's timer, with its start and due times in the view's cluster time. */
 export type ViewTimer = { readonly setMs: number; readonly dueMs: number };
 
-/** The colour of a node's column from `atMs` on: a reign, or null while it is down. */
+/**
+ * A node's epoch from `atMs` onwards, or null while it is down. It colours the node's column in the
+ * space-time diagram.
+ */
 export type ReignSpan = { readonly atMs: number; readonly reign: number | null };
 
-/** Everything known of one node. Times are on the view's lab clock. */
+/** The state of one node as reconstructed from its trace. Times are in the view's cluster time. */
 export type NodeView = {
   readonly id: NodeId;
   readonly life: number;
   readonly lab: 'running' | 'crashed' | 'stopped';
-  /** When it crashed, was stopped, or started. */
+  /** When the node last started, stopped or crashed. */
   readonly sinceMs: number;
   readonly observation: Observation | null;
   readonly digest: string | null;
@@ -29,14 +32,18 @@ export type NodeView = {
 };
 
 /**
- * One message. `flying`: sent, and not yet known to have come anywhere; `waiting`: in the receiver's inbox until `endMs`.
- * `seenMs` is when this tab first knew of it, on the tab's own clock.
+ * One protocol message and its progress. It is `flying` from sending until its arrival is reported, and then
+ * `waiting` in the receiver's inbox until `endMs`. `seenMs` is when this tab first learned of it, on the
+ * tab's own clock.
  */
 export type Flight = {
   readonly id: MessageId;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The receiver's instance, once it is there: each has an inbox of its own. The sender's until then. */
+  /**
+   * The sending process instance while the message is in transit, and the receiving one after it arrives.
+   * Each instance has its own inbox.
+   */
   readonly instance: InstanceName;
   readonly info: MessageInfo;
   readonly sentMs: number;
@@ -49,10 +56,13 @@ export type Flight = {
 
 type Scalars = { readonly [key: string]: string | number | boolean | null };
 
-/** Something worth a sentence. `code` is `note:CODE` for a protocol's note; `count` says how often in a row. */
+/**
+ * One line of the event log. `code` is `note:CODE` for a protocol's note, and `count` is the number of merged
+ * repetitions.
+ */
 export type Happening = {
   readonly key: number;
-  /** Lab time, and that of the last repetition. */
+  /** The cluster times of the first and the last repetition. */
   readonly atMs: number;
   readonly lastMs: number;
   readonly node: NodeId;
@@ -62,39 +72,45 @@ export type Happening = {
   readonly count: number;
 };
 
-/** Messages sent in the last whole second of this tab's clock; those of what the protocol stands on are not counted. */
+/**
+ * The number of messages sent per second of this tab's clock, excluding auxiliary layers such as the failure
+ * detector.
+ */
 export type Traffic = { readonly sinceMs: number; readonly counted: number; readonly perSecond: number };
 
-/** Everything the Stage is drawn from. */
+/** The state from which the cluster view is drawn, derived from the trace events of one run. */
 export type ViewState = {
   readonly run: RunId | null;
   readonly clock: ViewClock;
   readonly nodes: ReadonlyMap<NodeId, NodeView>;
-  /** Messages on their way or in an inbox, oldest first. */
+  /** The messages that are in transit or in an inbox, oldest first. */
   readonly flights: ReadonlyMap<MessageId, Flight>;
-  /** Messages that were delivered or lost, oldest first. */
+  /** The messages that were delivered or lost, oldest first. */
   readonly landed: readonly Flight[];
   readonly deliveries: Deliveries;
-  /** The store's digest after each entry, node by node; and the batch's at each sequence number. */
+  /** Each node's store digest after each log entry, and its batch digest at each PBFT sequence number. */
   readonly stores: Contents;
   readonly batches: Contents;
   readonly spreads: Spreads;
   readonly story: Story;
-  /** Oldest first. */
+  /** The event log, oldest first. */
   readonly happened: readonly Happening[];
   readonly traffic: Traffic;
-  /** Nodes whose tab or lab is known to be gone; a killed node can't tell it itself. */
+  /** The nodes whose tab or worker the room knows to be down. A killed node cannot report this itself. */
   readonly down: ReadonlySet<NodeId>;
-  /** Counts of what there was, and of what has come here. */
+  /** Counts of the trace events that the nodes emitted and of those that reached this tab. */
   readonly tallies: Tallies;
 };
 
-/** Bounds of what is kept. */
+/** Limits on the size of the view state's collections. */
 export const flightsMax = 2000;
 export const landedMax = 1500;
 export const happenedMax = 120;
 export const reignSpansMax = 40;
-/** Events that are kept: an hour of a class of nine tabs in slow motion, some 28,000 in ten minutes. */
+/**
+ * Maximum number of recorded events. It covers one hour of nine tabs in slow motion, at about 28,000 events
+ * per ten minutes.
+ */
 export const heardMax = 170_000;
 
 export function emptyView(run: RunId | null): ViewState {

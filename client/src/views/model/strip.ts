@@ -1,16 +1,18 @@
 import { type Index, type Observation, reignAt } from '@quorate/shared/core';
 
-/** A column of the log strips: an index, or the fold that stands for the indices from `first` to `last`. */
+/**
+ * A column of the log display: either one index, or a fold that replaces the indexes from `first` to `last`.
+ */
 export type Column =
   | { readonly kind: 'index'; readonly index: Index }
   | { readonly kind: 'fold'; readonly first: Index; readonly last: Index };
 
-/** Entries shown before the fold. */
+/** The number of entries shown before the fold. */
 const headShown = 2;
 
 /**
- * The columns of indices `start`..`last` that fit into `columnsMax`, folded in the middle: the first entries, a fold, the
- * newest. One more column than the longest log shows what is sent next.
+ * Returns at most `maxColumns` columns for the indexes from `start` to `last`. If they do not fit, it keeps
+ * the first and the newest entries and folds the middle.
  */
 export function columnsOf(last: Index, columnsMax: number, start: Index = 1): readonly Column[] {
   const index = (from: Index, to: Index): Column[] =>
@@ -24,7 +26,7 @@ export function columnsOf(last: Index, columnsMax: number, start: Index = 1): re
 
 export type Cell =
   | { readonly kind: 'none' }
-  /** It is in the snapshot: the entry itself is gone. */
+  /** The entry has been compacted into a snapshot. */
   | { readonly kind: 'compacted' }
   | {
       readonly kind: 'entry';
@@ -33,12 +35,15 @@ export type Cell =
       readonly applied: boolean;
     };
 
-/** The last place of which a node tells anything. */
+/** Returns the highest index at which a node has a log entry or an accepted value. */
 export function lastShown({ lastIndex, accepted }: Observation): Index {
   return Math.max(lastIndex, accepted?.at(-1)?.[0] ?? 0);
 }
 
-/** The entry of a node's log at `index`, or what it has accepted behind it: there, places before may be free. */
+/**
+ * Returns the cell for one index of a node's log. It includes Multi-Paxos values accepted beyond the end of
+ * the log, which may have gaps before them.
+ */
 export function cellAt(observation: Observation, index: Index): Cell {
   const accepted = observation.accepted?.find(([slot]) => slot === index);
   if (accepted !== undefined) return { kind: 'entry', reign: accepted[1], committed: false, applied: false };

@@ -21,7 +21,7 @@ function summary(observation: Partial<Observation>, tally: NodeSummary['tally'] 
 
 const voters = ['a', 'b', 'c', 'd', 'e'];
 
-test('what was decided is with those that know so, or have it under the reign in which it was written', () => {
+test('counts the voters that have committed an index or store its entry from the same epoch', () => {
   const of2: Observation['logReigns'] = [
     [1, 1],
     [5, 2],
@@ -29,7 +29,7 @@ test('what was decided is with those that know so, or have it under the reign in
   const nodes = {
     a: summary({ lastIndex: 6, commitIndex: 5, logReigns: of2 }),
     b: summary({ lastIndex: 5, commitIndex: 4, logReigns: of2 }),
-    // An old leader’s own entry stands in its place.
+    // This node holds a different entry from an old leader at that index.
     c: summary({ lastIndex: 7, commitIndex: 4 }),
     d: summary({ lastIndex: 4, commitIndex: 4 }),
     client: summary({ lastIndex: 6, commitIndex: 6, logReigns: of2 }),
@@ -39,7 +39,7 @@ test('what was decided is with those that know so, or have it under the reign in
   expect(holdersIn(nodes, voters, 9)).toBe(0);
 });
 
-test('words are counted by whoever has decided most', () => {
+test('takes the tally from the node with the highest commit index, preferring a running node', () => {
   const old = summary({ commitIndex: 3 }, [['tea', 1]]);
   const newest = summary({ commitIndex: 7 }, [['bulgogi', 2]]);
   expect(tallyIn({ a: old, b: newest })).toEqual({ teller: 'b', tally: [['bulgogi', 2]] });

@@ -2,10 +2,13 @@ import { type Index, reignAt } from '@quorate/shared/core';
 import type { NodeSummary } from '../../api/types.js';
 import { hasWord } from '../../story/index.js';
 
-/** What each node last told everybody of itself. */
+/** The latest summary that each node has sent to the room. */
 type Summaries = { readonly [node: string]: NodeSummary };
 
-/** Words that were said to all, and how many have said each last, as `teller` tells it: whoever of these has decided most. On a tie a running node wins, because a stopped one may still count a removed tab. */
+/**
+ * Returns how many users last submitted each message, according to `reporter`, the node with the highest
+ * commit index. On a tie a running node wins, because a stopped one may still count a removed tab.
+ */
 export function tallyIn(
   nodes: Summaries,
   isRunning: (node: string) => boolean = () => true,
@@ -17,7 +20,7 @@ export function tallyIn(
   return teller === undefined ? null : { teller, tally: nodes[teller]?.tally ?? [] };
 }
 
-/** How many voters are known to have what was decided at `index`. */
+/** Counts the voters that are known to store the entry committed at `index`. */
 export function holdersIn(nodes: Summaries, voters: readonly string[], index: Index): number {
   const newest = nodes[newestFirst(nodes)[0] ?? '']?.observation;
   if (newest === undefined || newest.commitIndex < index) return 0;

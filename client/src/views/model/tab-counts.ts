@@ -1,6 +1,6 @@
 import type { TabInfo } from '../../api/types.js';
 
-/** A tab's part in the room, as its row says it: who is closed or has left has none, unless it has a vote. */
+/** A tab's role as shown in the lobby's list. A non-voting tab that is closed or has left has no role. */
 export type Part = 'votes' | 'watches' | 'none';
 
 export function partOf(tab: TabInfo, voters: readonly string[]): Part {
@@ -15,7 +15,7 @@ export type TabCounts = {
   readonly closed: number;
 };
 
-/** How many rows say what; who has left for good is in none but the votes it may still have. */
+/** Counts the tabs by presence and role. A tab that has left the room counts only if it is still a voter. */
 export function countTabs(tabs: readonly TabInfo[], voters: readonly string[]): TabCounts {
   const count = (is: (tab: TabInfo) => boolean): number => tabs.filter(is).length;
   return {

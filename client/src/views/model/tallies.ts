@@ -1,28 +1,31 @@
 import { isHappening, type TraceEvent } from '@quorate/shared/trace';
 
-/** Counts of what one life of a node has told of the run, and of what has come here. */
+/** Counts of the trace events that one incarnation of a node emitted and that this tab received. */
 type Tally = {
-  /** How many events have happened there, those that were left out included. */
+  /** The number of events that the node emitted, including those that were dropped. */
   readonly happened: number;
   readonly got: number;
-  /** Events that can prove a broken rule, as far as the node's numbers go. */
+  /**
+   * The number of reports (events that can prove an invariant violation) that the node emitted, according to
+   * their serial numbers.
+   */
   readonly reports: number;
   readonly reportsGot: number;
-  /** Reports of which the node itself says that they are lost. */
+  /** The number of reports that the node itself declared lost. */
   readonly reportsLost: number;
 };
 
-/** By node and life. */
+/** Trace event counts, keyed by node and incarnation. */
 export type Tallies = ReadonlyMap<string, Tally>;
 
 export type NotShown = { readonly events: number; readonly reports: number };
 
-/** Lives that are counted each for itself; the oldest of more are counted together. */
+/** Maximum number of incarnations that are counted separately. Older ones are merged into one count. */
 const talliesMax = 128;
 const together = '';
 const nothing: Tally = { happened: 0, got: 0, reports: 0, reportsGot: 0, reportsLost: 0 };
 
-/** Counts one event of the run that is shown, in place; late ones and those of earlier lives just as well. */
+/** Adds one event to the counts in place. Late events and events of earlier incarnations are counted too. */
 export function count(tallies: Map<string, Tally>, event: TraceEvent): void {
   const key = `${event.node} ${event.life}`;
   const known = tallies.get(key) ?? nothing;
@@ -40,7 +43,10 @@ export function count(tallies: Map<string, Tally>, event: TraceEvent): void {
   tallies.set(together, sumOf(tallies.get(together) ?? nothing, oldest[1]));
 }
 
-/** How many events there were that this tab does not show, and how many of them could have proved a broken rule. */
+/**
+ * Returns how many trace events never reached this tab, and how many of those were reports that could prove
+ * an invariant violation.
+ */
 export function notShown(tallies: Tallies): NotShown {
   let events = 0;
   let reports = 0;

@@ -28,8 +28,8 @@ function viewOf(...told: readonly TraceEvent[]) {
   return reduce(emptyView('run'), { run: 'run', events: told, nowMs: 2_000 });
 }
 
-describe('PBFT’s views', () => {
-  it('make nobody stale, and leave the primary in force, before one that is asked for has begun', () => {
+describe('display of PBFT views', () => {
+  it('keeps the primary as leader while a requested view change has not completed', () => {
     const asks = {
       role: 'view-change',
       reign: 1,
@@ -44,7 +44,7 @@ describe('PBFT’s views', () => {
     expect(lookOf({ ...known, node: view.nodes.get('b') })).toBe('candidate');
   });
 
-  it('have the first colour in view 0, and messages of no view have none', () => {
+  it('gives view 0 the first colour and gives no colour to messages without a view', () => {
     const pbft = profileOf('pbft');
     const message = { reign: 0, entries: 0, summary: {} };
     expect([tintOf(pbft, 0), tintOf(profileOf('raft'), 0), tintOf(profileOf('raft'), 1)]).toEqual([1, 0, 1]);
@@ -52,7 +52,7 @@ describe('PBFT’s views', () => {
     expect(messageTint(pbft, { ...message, kind: 'Checkpoint' })).toBe(0);
   });
 
-  it('show the view timer’s arc, though another timer is due before it', () => {
+  it('draws the view timer as the arc even if another timer expires sooner', () => {
     const timers = { status: { setMs: 0, dueMs: 5 }, view: { setMs: 0, dueMs: 9 } };
     const node = { ...newNode('a', 1), timers };
     expect(nextTimer(node, profileOf('pbft').arcTimer)?.name).toBe('view');
@@ -60,8 +60,8 @@ describe('PBFT’s views', () => {
   });
 });
 
-describe('a sequence number that comes further', () => {
-  it('is told once for all nodes where it does, phase by phase', () => {
+describe('event log for PBFT sequence numbers', () => {
+  it('merges the nodes that reach the same phase into one log item', () => {
     const view = viewOf(
       ...['a', 'b'].map((node) => state(node, {})),
       ...['a', 'b'].map((node) => state(node, { phase: 'prepared' })),

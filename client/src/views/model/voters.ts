@@ -4,10 +4,13 @@ import type { TabInfo } from '../../api/types.js';
 
 export const votersMin = 3;
 export const votersMax = 9;
-/** More than five are slower to follow with the eye. */
+/** Maximum number of voters to suggest. More than five are hard to follow on screen. */
 const suggestedMax = 5;
 
-/** Crashes and lies that so many voters of a protocol bear, each by itself; `liars` is null where it trusts everybody. */
+/**
+ * The number of crashed nodes and, separately, of Byzantine nodes that a cluster tolerates. `byzantineNodes`
+ * is null if the protocol assumes that all nodes are correct.
+ */
 export type Borne = { readonly crashes: number; readonly liars: number | null };
 
 export function borneBy(protocol: string, voters: number): Borne {
@@ -19,12 +22,12 @@ export function borneBy(protocol: string, voters: number): Borne {
   };
 }
 
-/** The least voters of a protocol; one alone may try it all the same. */
+/** Returns the minimum number of voters for a protocol. A single-node run is allowed as an exception. */
 export function fewestOf(protocol: string): number {
   return Math.max(votersMin, findFacts(protocol)?.voters.min ?? votersMin);
 }
 
-/** Tabs that could vote: here, and not a watching page. */
+/** Returns the tabs that can become voters: those that are present and are not spectators. */
 export function eligible(tabs: readonly TabInfo[]): readonly TabInfo[] {
   return tabs.filter((tab) => !tab.watching && tab.presence === 'here');
 }
@@ -32,14 +35,15 @@ export function eligible(tabs: readonly TabInfo[]): readonly TabInfo[] {
 const hardToReach: ReadonlySet<TabInfo['link']> = new Set(['backoff', 'silent'] as const);
 
 /**
- * The voters to suggest, at most five, of whom none could be spared without bearing less: in the order of joining, who is hard to reach last. So the
- * ticks stand still under a hand, whoever looks at another tab meanwhile. One alone where there are too few for the protocol.
+ * Suggests up to five voters, leaving out any that would not add fault tolerance. Tabs are taken in order of
+ * joining, with poorly connected ones last, so that the suggestion is stable. Suggests a single voter if
+ * there are too few tabs for the protocol.
  */
 export function suggestVoters(tabs: readonly TabInfo[], protocol: string): readonly string[] {
   const all = eligible(tabs);
   const good = all.filter((tab) => !hardToReach.has(tab.link));
   const fewest = fewestOf(protocol);
-  // A group that bears no liar can be had, but is no suggestion where the protocol is there for them.
+  // For a Byzantine protocol, prefer a size that tolerates at least one Byzantine node.
   const wanted = borneBy(protocol, fewest).liars === 0 ? fewest + 1 : fewest;
   const isEnough = good.length >= wanted;
   const pool = isEnough ? good : [...good, ...all.filter((tab) => !good.includes(tab))];
@@ -49,7 +53,8 @@ export function suggestVoters(tabs: readonly TabInfo[], protocol: string): reado
 }
 
 /**
- * As many others, in the order of joining, from the first one after these who does not vote: after some turns everybody has voted. Null where all do.
+ * Returns an equally large set of voters for the next run, rotating through the tabs in order of joining so
+ * that every tab gets a turn. Returns null if every tab already votes.
  */
 export function nextVoters(tabs: readonly TabInfo[], voters: readonly string[]): readonly string[] | null {
   const ids = eligible(tabs).map(({ id }) => id);
@@ -59,20 +64,23 @@ export function nextVoters(tabs: readonly TabInfo[], voters: readonly string[]):
   return [...ids.slice(first), ...ids.slice(0, first)].slice(0, voters.length);
 }
 
-/** One voter less would bear as much. */
+/** Returns whether one voter fewer would tolerate the same faults. */
 function isOneTooMany(protocol: string, voters: number): boolean {
   const [all, less] = [borneBy(protocol, voters), borneBy(protocol, voters - 1)];
   return all.crashes === less.crashes && all.liars === less.liars;
 }
 
-/** Why these can't start, or null. One tab alone may try it. */
+/** Returns why a run cannot start with these voters, or null if it can. A single voter is always allowed. */
 export function votersProblem(voters: readonly string[], protocol: string): 'none' | 'few' | 'many' | null {
   if (voters.length === 0) return 'none';
   if (voters.length > 1 && voters.length < fewestOf(protocol)) return 'few';
   return voters.length > votersMax ? 'many' : null;
 }
 
-/** Where they lead by turns, whoever starts the run is the last: a secret liar leads, and would as a rule be the host's own tab. */
+/**
+ * Moves this tab to the end of the voters. Where leadership rotates, the secret Byzantine node is the leader,
+ * which would otherwise usually be the host's own tab.
+ */
 export function inTurn(voters: readonly string[], own: string | undefined): readonly string[] {
   return [...voters.filter((id) => id !== own), ...voters.filter((id) => id === own)];
 }

@@ -1,15 +1,18 @@
 import { lackingMajority } from '../../api/majorities.js';
 import type { Status, TabInfo } from '../../api/types.js';
 
-/** The thing that a command waits for, as far as this tab can know. */
+/** The reason why a command has no response yet, as far as this tab knows. */
 export type WaitsFor = 'paused' | 'no-majority' | 'no-leader' | 'on-its-way';
 
-/** True when the tab is open and its node has not been crashed. */
+/** Returns whether the tab is open and its node is not crashed. */
 export function isThere(tab: TabInfo): boolean {
   return tab.presence === 'here' && tab.lab !== 'crashed';
 }
 
-/** Why an answer is not there yet: the plainest reason first. Without a majority there can be no leader either. */
+/**
+ * Returns the most fundamental reason why a command has no response yet. For example, a missing majority
+ * takes priority over a missing leader.
+ */
 export function waitsFor(status: Status, tabs: readonly TabInfo[]): WaitsFor {
   if (status.paused) return 'paused';
   const there = new Set(tabs.filter(isThere).map((tab) => tab.id));

@@ -3,7 +3,10 @@ import { ChatBox } from './ChatBox.js';
 import { CommandBox } from './CommandBox.js';
 import { ProposeBox } from './ProposeBox.js';
 
-/** The questions that one can put to the protocol that runs. `title` is that of a log's commands. */
+/**
+ * Renders the text input that suits the running protocol: a chat message, a Paxos proposal or a store
+ * command. `title` labels the command input.
+ */
 export function AskBox(props: { readonly title: string }) {
   switch (useScreen().kind) {
     case 'broadcast':

@@ -2,18 +2,21 @@ import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 
 type Props = {
-  /** Absent on a form's own button: the form acts on `submit`. */
+  /** Omit this to make a submit button for the enclosing form. */
   readonly onClick?: () => void;
   readonly children: ComponentChildren;
   readonly kind?: 'plain' | 'main' | 'fault' | 'quiet';
-  /** Why it is off; null or absent where it is on. */
+  /** The reason why the button is disabled. Null or absent if it is enabled. */
   readonly off?: string | null | undefined;
   readonly title?: string;
   readonly pressed?: boolean;
   readonly label?: string;
 };
 
-/** A button that says why when it is off: it can still be reached and read, and does nothing. */
+/**
+ * A button that explains why it is disabled. A disabled button stays focusable and readable but ignores
+ * clicks.
+ */
 export function Button(props: Props) {
   const id = useId();
   const { off = null, kind = 'plain' } = props;

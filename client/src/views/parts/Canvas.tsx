@@ -6,11 +6,14 @@ import type { Size } from './useSize.js';
 type Props = {
   readonly size: Size;
   readonly class: string;
-  /** Draws one frame, in CSS pixels, onto a canvas that has been cleared. */
+  /** Draws one frame onto the cleared canvas, in CSS pixels. */
   readonly paint: (context: CanvasRenderingContext2D, frame: Frame) => void;
 };
 
-/** A canvas as large as its place, drawn once an animation frame. Hidden from screen readers: tables and lists tell them. */
+/**
+ * A canvas that is repainted on every animation frame. Screen readers get the same information from tables
+ * and lists.
+ */
 export function Canvas(props: Props) {
   const { store } = useScreen();
   const ref = useRef<HTMLCanvasElement>(null);

@@ -2,7 +2,7 @@ import { runStrings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { LineBox } from './LineBox.js';
 
-/** A line to everybody, where the protocol broadcasts. */
+/** A text input that broadcasts a message to all nodes. */
 export function ChatBox() {
   const screen = useScreen();
   const { chat: text, say } = runStrings.value;

@@ -10,10 +10,12 @@ import { Button } from './Button.js';
 import { Check } from './icons.js';
 import { wordsOf } from './protocol-words.js';
 
-/** `say hello` is no command to the store but a broadcast in the order of the log. */
+/**
+ * Matches `say hello`, which broadcasts a message through the log instead of sending a command to the store.
+ */
 const sayPattern = /^\s*say\s+(.*\S)\s*$/is;
 
-/** A line to the cluster, and what the last ones came to. */
+/** An input for store commands, followed by the results of the latest ones. */
 export function CommandBox(props: { readonly title: string }) {
   const screen = useScreen();
   const text = runStrings.value.command;

@@ -6,10 +6,16 @@ import { LieMarks } from './lie-marks.js';
 
 type Props = { readonly member: Member; readonly disc: number };
 
-/** A number is as large as other text, as long as it stays in its disc: in radii. */
+/**
+ * The largest font size for a disc's number, in disc radii. The number uses the normal text size if that
+ * fits.
+ */
 const mostShare = 1.6;
 
-/** The signs in and around a disc of radius `disc`: its number and a leader's crown, or the mark of who is gone. */
+/**
+ * Draws the symbols on a node's disc of radius `disc`: its number and the leader's crown, or a mark if the
+ * node is down.
+ */
 export function DiscFace({ member, disc }: Props) {
   const { look, number, tint } = member;
   if (isGone(member)) {

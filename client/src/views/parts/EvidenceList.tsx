@@ -8,14 +8,14 @@ import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 import { saveJson } from './save.js';
 
-/** Digits of a digest or a signature that tell it from others on a screen. */
+/** The number of digits of a digest or signature to display, enough to distinguish it from others. */
 const shownMax = 12;
 
-/** Two statements of a node that may make one, side by side: one piece at a time. */
+/** Pages through the evidence of equivocation, showing a node's two conflicting messages side by side. */
 export function EvidenceList() {
   const { app } = useScreen();
   const text = runStrings.value.evidence;
-  /** Null: the newest. */
+  /** The index of the selected evidence, or null for the newest. */
   const chosen = useSignal<number | null>(null);
   const { run } = app.status.value;
   const pieces = app.evidence.value.filter((each) => each.run === run);

@@ -4,10 +4,13 @@ import { Button } from './Button.js';
 import { Sentence } from './Sentence.js';
 import { useLasting } from './useLasting.js';
 
-/** A host that loads its page anew is back within so long. */
+/** How long to wait before showing the notice, which is enough for the host's page to reload. */
 const backWithinMs = 10_000;
 
-/** The host is not here: who else can go on, and what whoever was the host can do that its browser has forgotten. */
+/**
+ * A notice that the host is absent. If this tab appears to be the host with a lost identity, it names the
+ * co-hosts or offers to open a new room.
+ */
 export function HostGone() {
   const screen = useScreen();
   const { tabs, self } = screen;

@@ -1,7 +1,7 @@
 import { strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 
-/** The host's key, to be compared between two screens, and how this tab knows it. */
+/** Shows the host's key, so that users can compare it between screens, and how this tab came to trust it. */
 export function HostKey() {
   const screen = useScreen();
   const text = strings.value.control;
@@ -21,7 +21,7 @@ export function HostKey() {
   );
 }
 
-/** Four letters at a time, as one would read them out. */
+/** Splits a key into groups of four characters for reading aloud. */
 function inGroups(key: string): string {
   return key.match(/.{1,4}/g)?.join(' ') ?? key;
 }

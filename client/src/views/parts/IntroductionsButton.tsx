@@ -2,7 +2,10 @@ import { strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 
-/** The host's switch between a server that introduces tabs and one that only serves pages. */
+/**
+ * A button with which the host stops or resumes signaling. While signaling is stopped, the server only serves
+ * pages.
+ */
 export function IntroductionsButton() {
   const screen = useScreen();
   const text = strings.value.introductions;

@@ -1,10 +1,10 @@
 import { runStrings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 
-/** These need a room: of a run that is over there is none. */
+/** The shortcuts that need a live room and are therefore hidden for a recording. */
 const ofRoom: ReadonlySet<string> = new Set(['space', 'c', 'z', 'w', '1 2 3', 'g', 'q']);
 
-/** The list of keys. */
+/** Lists the keyboard shortcuts. */
 export function Keys() {
   const text = runStrings.value.overlay.keysHelp;
   const isOver = useScreen().app.recorded !== undefined;

@@ -11,15 +11,16 @@ import { Button } from './Button.js';
 type Props = { readonly member: Member; readonly isOwn: boolean };
 
 /**
- * How a node is to lie: its owner's, and host's and co-hosts' for any. Shut until it is asked for, and no other than that of an honest
- * node from outside: it is the one place where a secret liar can be seen, and may be on the projector.
+ * The controls that make a node Byzantine, for its owner, the host and co-hosts. They start collapsed and
+ * look the same for every node, because they can expose a secret Byzantine node and the screen may be
+ * projected.
  */
 export function LieControls(props: Props) {
   const screen = useScreen();
   const { member, isOwn } = props;
   const [isOpen, setOpen] = useState(false);
   const ref = useRef<HTMLDivElement>(null);
-  // A panel that opens below the window's edge would seem not to open.
+  // Scroll the panel into view, or it would seem not to open when it is below the window's edge.
   useEffect(() => {
     if (isOpen) ref.current?.scrollIntoView({ block: 'nearest' });
   }, [isOpen]);
@@ -39,7 +40,10 @@ export function LieControls(props: Props) {
   );
 }
 
-/** The choices stand above what they come to: nothing may move under the pointer. */
+/**
+ * Lists the Byzantine strategies. The status text comes after the checkboxes, so that they do not move when
+ * it changes.
+ */
 function Choice(props: { readonly member: Member; readonly off: string | null }) {
   const screen = useScreen();
   const text = runStrings.value.lies;
@@ -66,7 +70,7 @@ function Choice(props: { readonly member: Member; readonly off: string | null })
   );
 }
 
-/** One way to lie, to be ticked, and what it does. */
+/** A checkbox for one Byzantine strategy, with its description. */
 function Way(props: {
   readonly member: Member;
   readonly strategy: Strategy;
@@ -79,7 +83,10 @@ function Way(props: {
   const { lies } = screen.app.quorate;
   const node = member.id;
   const { room } = screen.app;
-  /** A tick counts at once, until the first word of the room after it is done; `told` is null before. */
+  /**
+   * The optimistic state of the checkbox. It lasts until the first room update after the request completes.
+   * `roomAtCompletion` is null while the request is in progress.
+   */
   const [wish, setWish] = useState<{ readonly isOn: boolean; readonly told: RoomInfo | null } | null>(null);
   const isWished = wish !== null && (wish.told === null || wish.told === room.value);
   const toggle = async (): Promise<void> => {
@@ -111,7 +118,7 @@ function Way(props: {
   );
 }
 
-/** How it lies now and who knows, and what ends either. */
+/** Shows a node's current Byzantine behaviour and whether it is secret, with buttons to stop or reveal it. */
 function Outcome(props: {
   readonly member: Member;
   readonly off: string | null;
@@ -161,7 +168,10 @@ function outcomeText(screen: Screen, member: Member, lies: readonly LiarInfo[]):
   return suspicion(screen, member) ?? (member.isSelf ? text.honest : text.honestHere);
 }
 
-/** Others' evidence against a node of whose lies this tab knows nothing; null for none. Its own tab knows better. */
+/**
+ * Describes the evidence against a node that this tab does not know to be Byzantine. Returns null if there is
+ * none or the node is this tab's own.
+ */
 function suspicion(screen: Screen, { id, isSelf, lied }: Member): string | null {
   const text = runStrings.value.lies;
   const against = screen.app.evidence.value.filter(({ run, sender }) => run === screen.run && sender === id);
@@ -169,12 +179,12 @@ function suspicion(screen: Screen, { id, isSelf, lied }: Member): string | null 
   return against.some(({ kind }) => kind === 'signed') ? text.proved : text.contradicted;
 }
 
-/** All the ways in which a node lies or was seen to, as far as this tab knows. */
+/** Returns the current and past Byzantine behaviours of a node that this tab knows about. */
 function liesOf(screen: Screen, { id }: Member): readonly LiarInfo[] {
   return screen.app.room.value?.liars.filter(({ node }) => node === id) ?? [];
 }
 
-/** Why this tab may not make that node lie now, or null. */
+/** Returns why this tab cannot change the node's Byzantine behaviour now, or null if it can. */
 function refusal(screen: Screen, member: Member, directs: boolean): string | null {
   const text = runStrings.value.lies;
   const room = screen.app.room.value;

@@ -5,7 +5,7 @@ import { commandFieldId } from '../keys.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 
-/** Longer lines would not be told apart on the Stage. */
+/** Maximum length of a line. Longer ones would be truncated and indistinguishable in the cluster view. */
 const lineLengthMax = 200;
 
 type Props = {
@@ -15,7 +15,7 @@ type Props = {
   readonly send: (line: string) => void;
 };
 
-/** A line that goes to the cluster as it is written. */
+/** A one-line input whose text is sent to the cluster without being parsed. */
 export function LineBox(props: Props) {
   const screen = useScreen();
   const [line, setLine] = useState('');

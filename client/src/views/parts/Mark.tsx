@@ -7,7 +7,10 @@ import { palette, reignColour, theme } from '../theme.js';
 
 const box = { width: 30, height: 20 };
 
-/** A message's mark, as it travels on the ring, for lists; in the text's colour for legends and what is of no reign. */
+/**
+ * Draws a message's marker from the ring diagram inline, for lists. Legend examples and messages without an
+ * epoch use the text colour.
+ */
 export function Mark(props: { readonly info: MessageInfo; readonly isExample?: boolean }) {
   const { profile } = useScreen();
   const tint = props.isExample === true ? 0 : messageTint(profile, props.info);

@@ -1,10 +1,10 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 
-/** What is needed less often, above its button: it closes once something is pressed there, or elsewhere. */
+/** A pop-up menu for less frequent actions. It closes on any click, inside or outside. */
 export function Menu(props: {
   readonly title: string;
-  /** What the title stands for, where that is a sign. */
+  /** An accessible label, for when the title is a symbol. */
   readonly label?: string;
   readonly children: ComponentChildren;
 }) {
@@ -30,8 +30,8 @@ export function Menu(props: {
       <summary class="button" aria-label={props.label} title={props.label}>
         {props.title}
       </summary>
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: the buttons in it are pressed, not the panel */}
-      {/* biome-ignore lint/a11y/useKeyWithClickEvents: a key that presses a button is a click, too */}
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: the clicks bubble up from the buttons inside */}
+      {/* biome-ignore lint/a11y/useKeyWithClickEvents: activating a button by keyboard also fires a click */}
       <div class="panel" onClick={close}>
         {props.children}
       </div>

@@ -17,7 +17,10 @@ import { LieControls } from './LieControls.js';
 
 type Props = { readonly member: Member; readonly isOwn?: boolean };
 
-/** Crash and restart for one's own node, for the host anybody's; the network's faults are the host's. */
+/**
+ * The fault controls for one node. Students can crash and restart their own node. The host can do so for any
+ * node and can also inject network and clock faults.
+ */
 export function NodeFaults(props: Props) {
   const screen = useScreen();
   const text = runStrings.value.faults;
@@ -29,7 +32,8 @@ export function NodeFaults(props: Props) {
   const mayCrash = screen.pastOff() ?? crashRefusal(screen, member);
   const isCut = isCutOff(member.id, screen.nodes.value, screen.app.faults.value);
   const cutOff = gone ?? (isCut ? text.alreadyCut : null);
-  // Where every node is trusted one joker spoils a lesson: there, it takes the host to have somebody lie.
+  // One Byzantine student could ruin a lesson on a protocol that assumes correct nodes, so there only the
+  // host can start Byzantine behaviour.
   const isLiar = screen.app.room.value?.liars.some(({ node }) => node === member.id) === true;
   const mayLie = props.isOwn !== true || screen.bearsLiars || screen.mayManage || isLiar;
   const toAll = { node: member.id, other: '*' };
@@ -67,7 +71,7 @@ export function NodeFaults(props: Props) {
   );
 }
 
-/** Crash while the node is up, else restart. */
+/** A Crash button while the node is running, and a Restart button otherwise. */
 function LifeButton(props: { readonly member: Member; readonly mayCrash: string | null }) {
   const screen = useScreen();
   const text = runStrings.value.faults;
@@ -110,7 +114,10 @@ function LinkChoice(props: { readonly member: Member; readonly off: string | nul
 
 const clockTroubles: readonly ClockTrouble[] = ['slow', 'fast', 'back', 'ahead'];
 
-/** A rate lasts until it is pressed again; a clock that was moved stays so. */
+/**
+ * The clock fault buttons. A changed rate lasts until its button is pressed again, whereas a jump is
+ * permanent.
+ */
 function ClockChoice(props: { readonly node: string; readonly off: string | null }) {
   const screen = useScreen();
   const { node, off } = props;
@@ -143,13 +150,13 @@ type ToggleProps = {
   readonly kind: LinkFault;
   readonly node: string;
   readonly other: string;
-  /** Why it can't be set now, or null; what is set can always be ended by the host. */
+  /** Why the fault cannot be added now, or null. The host can always remove an active fault. */
   readonly off: string | null;
   readonly title?: string;
   readonly children: string;
 };
 
-/** A fault on a link that pressing sets, and pressing again ends. */
+/** A button that toggles a fault on a link. */
 function FaultToggle(props: ToggleProps) {
   const screen = useScreen();
   const { kind, node, other } = props;
@@ -174,12 +181,12 @@ function FaultToggle(props: ToggleProps) {
   );
 }
 
-/** Why some of the buttons above are off. */
+/** Shows why some of the buttons above are disabled. */
 function Why(props: { readonly reason: string | null }) {
   return props.reason === null ? null : <p class="why">{props.reason}</p>;
 }
 
-/** Why this tab may not crash that node, or null. */
+/** Returns why this tab may not crash the node, or null if it may. */
 function crashRefusal(screen: Screen, member: Member): string | null {
   const text = runStrings.value.faults;
   if (screen.mayDrive) return null;
@@ -193,7 +200,7 @@ function goneReason(member: Member): string | null {
   return member.look === 'left' ? text.isLeft : null;
 }
 
-/** A closed tab can't be restarted from here: it must be opened again. */
+/** Returns why the node cannot be restarted, or null if it can. A closed tab must be reopened by its user. */
 function restartReason(member: Member): string | null {
   const text = runStrings.value.faults;
   if (member.look === 'left') return text.isLeft;

@@ -4,7 +4,7 @@ import { written } from '../cover/written.js';
 import { useScreen } from '../screen.js';
 import { Sentence } from './Sentence.js';
 
-/** In a sentence, how far a decision is by what its nodes tell. */
+/** Describes in one sentence how close Paxos is to choosing a value, according to the nodes' reports. */
 export function Outcome(props: { readonly told: readonly Ballots[] }) {
   const screen = useScreen();
   return <Sentence text={outcomeOf(props.told, (id) => isolated(screen.nameOf(id)))} />;

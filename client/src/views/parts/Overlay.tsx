@@ -8,17 +8,20 @@ import { HostKey } from './HostKey.js';
 import { spoken, useInvite } from './invite.js';
 import { Qr } from './Qr.js';
 
-/** A layer above a screen: the room's code for latecomers, the list of keys, or what needs more room than a panel has. */
+/**
+ * The page's modal dialog. It shows the room code for late joiners, the keyboard shortcuts, or content that
+ * is too large for a panel.
+ */
 export function Overlay() {
   const screen = useScreen();
   const ref = useRef<HTMLDialogElement>(null);
   const own = screen.overlay.value;
-  // A wall shows in large what host or co-host looks at; there is nothing to press.
+  // A projector view mirrors the dialog that the host or a co-host has open, without controls.
   const which = own ?? (screen.isWall ? (screen.app.room.value?.enlarged ?? null) : null);
   const sent = screen.mayManage && !screen.isWall && (own === 'code' || own === 'evidence') ? own : null;
   useEffect(() => screen.app.enlarge(sent), [screen, sent]);
   useEffect(() => {
-    // On the first page nothing has asked for them yet.
+    // The shortcut list is in the lazy chunk, which the home page has not loaded yet.
     if (which === 'keys') loadRunScreens(screen.app.room);
   }, [which]);
   useEffect(() => {

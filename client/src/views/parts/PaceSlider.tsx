@@ -2,17 +2,19 @@ import { useEffect, useState } from 'preact/hooks';
 import { strings } from '../../strings/index.js';
 import { paceOfSlider, paces, sliderOfPace, slowdown } from '../model/pace.js';
 
-/** A pace that has been asked for is shown until it is on; one that never comes (it was refused) only so long. */
+/**
+ * How long the slider shows a requested speed that has not taken effect, for example because it was rejected.
+ */
 const askedMs = 2000;
 
 type Props = {
   readonly pace: number;
   readonly set: (pace: number) => void;
-  /** Why it can't be moved, or null. */
+  /** The reason why the slider is disabled, or null. */
   readonly off: string | null;
 };
 
-/** The pace, in named steps from real time to a thousand times slower; by keyboard one step a key. */
+/** A slider that sets the run's speed in preset steps, from real time to a thousand times slower. */
 export function PaceSlider(props: Props) {
   const text = strings.value.bar;
   const { pace, off } = props;
@@ -20,7 +22,7 @@ export function PaceSlider(props: Props) {
   const isOn = asked !== null && sliderOfPace(pace) === asked;
   useEffect(() => {
     if (asked === null) return undefined;
-    // The next key may have come meanwhile: what it asks for stays.
+    // Keep a newer request that another key press has made in the meantime.
     const forget = (): void => setAsked((now) => (now === asked ? null : now));
     if (isOn) {
       forget();
@@ -50,7 +52,7 @@ export function PaceSlider(props: Props) {
   );
 }
 
-/** `real time`, `20× slower`. */
+/** Formats a speed for display, such as `real time` or `20× slower`. */
 export function paceWords(pace: number): string {
   const times = slowdown(pace);
   return times === 1 ? strings.value.bar.realTime : strings.value.bar.slower(times);

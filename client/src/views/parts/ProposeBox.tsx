@@ -4,7 +4,7 @@ import { LineBox } from './LineBox.js';
 import { becomes } from './SayWords.js';
 import { Sentence } from './Sentence.js';
 
-/** A value that one wants chosen, where the protocol decides on one, and what came of it. */
+/** A text input that proposes a value in single-decree Paxos and shows the outcome. */
 export function ProposeBox() {
   const screen = useScreen();
   const text = runStrings.value.propose;

@@ -3,7 +3,10 @@ import type { QrDrawing } from './qr-drawing.js';
 
 const empty: QrDrawing = { size: 1, path: '' };
 
-/** A QR code, dark on white in every theme: some cameras read nothing else. What draws it is loaded when there is one to be shown. */
+/**
+ * Renders a QR code, loading the encoder on first use. It is dark on white in every theme, because some
+ * cameras cannot read inverted codes.
+ */
 export function Qr(props: { readonly text: string; readonly label: string }) {
   const { text, label } = props;
   const [{ size, path }, setDrawing] = useState(empty);
@@ -13,7 +16,7 @@ export function Qr(props: { readonly text: string; readonly label: string }) {
       ({ drawQr }) => {
         if (isShown) setDrawing(drawQr(text));
       },
-      // The link stands beside it in words.
+      // Only log the failure, because the link is also shown as text.
       (cause: unknown) => console.warn('The QR code could not be loaded:', cause),
     );
     return () => {

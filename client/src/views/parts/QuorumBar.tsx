@@ -1,4 +1,4 @@
-/** `count` of `of` pieces are full. */
+/** A progress bar with `of` segments, of which the first `count` are filled. */
 export function QuorumBar(props: { readonly count: number; readonly of: number }) {
   return (
     <span class="quorum-bar">

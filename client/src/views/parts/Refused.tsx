@@ -1,7 +1,10 @@
 import { strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 
-/** How often something was refused: shown once something was, and opens the list. */
+/**
+ * A badge that counts refused updates to the room document and opens their list. It is hidden if there are
+ * none.
+ */
 export function RefusedChip() {
   const screen = useScreen();
   const text = strings.value.control;
@@ -22,7 +25,7 @@ export function RefusedChip() {
   );
 }
 
-/** Refused versions and changes of the room's document, the oldest first. */
+/** Returns the refused versions and changes of the room document, oldest first. */
 export function useRefused() {
   return useScreen().app.room.value?.refused ?? [];
 }

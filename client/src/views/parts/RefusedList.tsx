@@ -4,7 +4,7 @@ import { useScreen } from '../screen.js';
 import { useRefused } from './Refused.js';
 import { Sentence } from './Sentence.js';
 
-/** Refused versions and changes of the room's document, the newest first. */
+/** Lists the refused versions and changes of the room document, newest first. */
 export function RefusedList() {
   const screen = useScreen();
   const text = runStrings.value.overlay;

@@ -2,7 +2,10 @@ import { strings, when } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 
-/** Somebody who comes back to a room with nobody in it hears from when it is, and is asked whether to go on with it. */
+/**
+ * Asks a user who has returned to an empty room whether to continue it or open a new one, and shows when it
+ * was last used.
+ */
 export function Reopened() {
   const screen = useScreen();
   const text = strings.value.control;

@@ -6,7 +6,7 @@ import { SoFar } from './SoFar.js';
 import { Translated } from './Translated.js';
 import { UnprovenLine } from './Unproven.js';
 
-/** What stands above every screen of a room: what is wrong with it, and for who has come late what has happened. */
+/** The notices above every screen of a room: warnings about the room, and the recap for late joiners. */
 export function RoomNotices() {
   const { lab, room } = useScreen().app;
   return (
@@ -14,7 +14,7 @@ export function RoomNotices() {
       <Translated />
       <UnprovenLine />
       {lab === null && <ServerOffline />}
-      {/* Who hears nobody does not know who has gone. */}
+      {/* A tab that is cut off from all others cannot know whether the host has left. */}
       {!isCutOff(room.value) && <HostGone />}
       <SoFar />
     </>

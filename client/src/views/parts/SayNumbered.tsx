@@ -3,7 +3,10 @@ import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 import { numberedCount, sayNumbered } from './say-numbered.js';
 
-/** Numbers to all, at once: where two press it at the same moment, it shows whether there is one order. */
+/**
+ * A button that broadcasts a burst of numbered messages. If two users press it together, the result shows
+ * whether all nodes deliver in the same order.
+ */
 export function SayNumbered() {
   const screen = useScreen();
   const text = runStrings.value.chat;

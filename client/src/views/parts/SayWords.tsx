@@ -15,10 +15,13 @@ import { Check } from './icons.js';
 import { ownIsland } from './own-island.js';
 import { Sentence } from './Sentence.js';
 
-/** Longer words would not be told apart on the Stage. */
+/**
+ * Maximum length of a custom message. Longer ones would be truncated and indistinguishable in the cluster
+ * view.
+ */
 const wordLengthMax = 32;
 
-/** Words by one press, each under this tab's own name, and a field for others where this tab may write them. */
+/** Buttons that submit the preset messages, plus a text field if this tab may type its own. */
 export function SayWords() {
   const screen = useScreen();
   useSession(screen);
@@ -38,18 +41,21 @@ export function SayWords() {
   );
 }
 
-/** Whoever can say something here has a session before a cut comes: the small side could give none, and its words would be seen nowhere. */
+/**
+ * Opens a client session in advance. A minority partition could not open one, so this tab's commands would
+ * then never appear in a log.
+ */
 function useSession(screen: Screen): void {
   const run = screen.kind === 'log' && screen.sendOff() === null ? screen.run : undefined;
   useEffect(() => {
     if (run === undefined) return;
     screen.app.quorate
       .openSession()
-      .catch((cause: unknown) => console.warn('The first word opens the session:', cause));
+      .catch((cause: unknown) => console.warn('Could not open a session in advance; the first command will open it:', cause));
   }, [screen, run]);
 }
 
-/** A field for a word of one's own, which this tab's node is asked to write. */
+/** A text field that submits a custom message from this tab's node. */
 export function OwnWord() {
   const screen = useScreen();
   const text = runStrings.value.say;
@@ -78,7 +84,10 @@ export function OwnWord() {
   );
 }
 
-/** What became of the word that was said here last. It has its place before there is one: nothing moves under a finger. */
+/**
+ * Shows the status of the last message submitted from this tab. It is always rendered, so that the layout
+ * does not shift.
+ */
 export function Became() {
   const screen = useScreen();
   const said = screen.saidShown;
@@ -95,7 +104,10 @@ export function Became() {
   );
 }
 
-/** The same in one line, where there is little room: it is kept free, so that nothing moves under the pointer. */
+/**
+ * A one-line version of the message status panel for narrow spaces. It is always rendered, so that the layout
+ * does not shift.
+ */
 export function BecameLine() {
   const screen = useScreen();
   const said = screen.saidShown;
@@ -113,7 +125,7 @@ function nothingSaid(screen: Screen): Becomes {
   return { title: '', why: screen.sendOff() ?? runStrings.value.say.hint, isDone: false };
 }
 
-/** What became of a word, or keeps it waiting. */
+/** Describes the outcome of a submitted message, or why it is still waiting. */
 export function becomes(screen: Screen, { text: said, outcome }: Said): Becomes {
   const { say: text, propose } = runStrings.value;
   const status = screen.app.status.value;
@@ -133,7 +145,7 @@ export function becomes(screen: Screen, { text: said, outcome }: Said): Becomes 
         return { title: text.said(word), why, isDone: false };
       }
       const { voters, needed } = quorumOf(screen);
-      // It took as many to decide it: what they last told may be older.
+      // A quorum has stored every committed entry, even if the nodes' latest summaries are older.
       const holders = Math.max(needed, holdersIn(status.nodes, voters, outcome.sequence));
       return { title: text.decided(word), why: sayCommitted(screen, holders), isDone: true };
     }
@@ -151,7 +163,7 @@ function waitsWhy(screen: Screen, said: string): string {
   return waits === 'on-its-way' ? noAnswer(needed, voters.length) : waitsWhy[waits];
 }
 
-/** What was chosen, and whose it was, for somebody who had proposed `own`. */
+/** Describes the chosen value and its proposer to a user who proposed `own`. */
 function choiceText(screen: Screen, own: string, choice: Choice): string {
   const text = runStrings.value.propose;
   const value = valueText(choice.value);
@@ -160,12 +172,12 @@ function choiceText(screen: Screen, own: string, choice: Choice): string {
   return value === own ? text.same(written(value), by) : text.another(written(own), written(value), by);
 }
 
-/** The words that were said to all and are decided, with how many have said each last. */
+/** Lists the committed messages, each with the number of users whose latest message it is. */
 export function DecidedSoFar() {
   const screen = useScreen();
   const { say } = runStrings.value;
   const { nodes, voters } = screen.app.status.value;
-  // Whoever is cut off hears of the other side's words only when they meet again.
+  // During a partition, use only the summaries from this tab's side.
   const own = ownIsland(screen)?.nodes ?? Object.keys(nodes);
   // Any tab can be an observer and report any tally, so only voters count.
   const reports = Object.entries(nodes).filter(([id]) => own.includes(id) && voters.includes(id));

@@ -3,11 +3,11 @@ import { pieces } from '../../strings/index.js';
 
 type Props = {
   readonly text: string;
-  /** What stands in the place of words that somebody wrote; the words themselves where it is absent. */
+  /** Renders a piece of user-written text. By default it is shown unchanged. */
   readonly quote?: (words: string) => ComponentChildren;
 };
 
-/** A sentence with the names of nodes, and words that somebody wrote, in bold. */
+/** Renders a sentence, with node names and user-written text in bold. */
 export function Sentence({ text, quote = (words) => words }: Props) {
   return (
     <>

@@ -6,7 +6,7 @@ import { sayMoment } from '../stage/say-moment.js';
 import { Button } from './Button.js';
 import { Sentence } from './Sentence.js';
 
-/** The story so far, once, for who has come late. A question goes before it. */
+/** Shows a late joiner a one-time recap of the run. It is hidden while a poll is on screen. */
 export function SoFar() {
   const screen = useScreen();
   const { missed } = screen;
@@ -23,7 +23,7 @@ function Headlines(props: { readonly cameMs: number }) {
     screen.missed.value = null;
   };
   useEffect(() => {
-    // Whoever presses anything else wants to get on, even before there is something to read.
+    // Any click dismisses the recap, even before it has content.
     document.addEventListener('click', seen);
     return () => document.removeEventListener('click', seen);
   }, [screen]);

@@ -3,11 +3,11 @@ type Props<Id extends string> = {
   readonly of: readonly (readonly [id: Id, text: string])[];
   readonly shown: Id;
   readonly show: (id: Id) => void;
-  /** They lead to screens, not to parts of one. */
+  /** True if the tabs navigate between pages instead of between parts of one page. */
   readonly arePages?: boolean;
 };
 
-/** Buttons in a row, one for each of the things of which one is shown. */
+/** A row of buttons that selects one of several views. */
 export function Tabs<Id extends string>(props: Props<Id>) {
   const current = props.arePages === true ? 'page' : 'true';
   return (

@@ -10,7 +10,10 @@ type Queues = { readonly attendance: Queue; readonly chalk: Queue };
 
 const queues = new WeakMap<Screen, Queues>();
 
-/** A screen keeps its places in the queues while it shows something else. */
+/**
+ * Returns a screen's queues. They are cached per screen, so that its entries survive switching to another
+ * view.
+ */
 function queuesOf(screen: Screen): Queues {
   const known = queues.get(screen);
   if (known !== undefined) return known;
@@ -26,7 +29,10 @@ function queuesOf(screen: Screen): Queues {
   return made;
 }
 
-/** What a class can do with the store together: say that one is here, and queue for the chalk. A closed tab's entries go by themselves. */
+/**
+ * Demonstrates two ZooKeeper recipes on the replicated store: an attendance list and a lock. A closed tab's
+ * entries expire automatically.
+ */
 export function Together() {
   const screen = useScreen();
   const text = runStrings.value.together;
@@ -48,7 +54,10 @@ export function Together() {
   );
 }
 
-/** The class looks at the Stage, whether or not its own tab has a place. On everybody's own screen it would cost too many entries. */
+/**
+ * Follows a queue while the cluster view is shown, even if this tab has no entry. Following from every
+ * student's screen would add too many log entries.
+ */
 function useFollowed(queue: Queue): void {
   const screen = useScreen();
   const isHeard = queue.places.value !== null;

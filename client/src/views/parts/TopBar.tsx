@@ -13,7 +13,10 @@ import { RefusedChip } from './Refused.js';
 import { Tabs } from './Tabs.js';
 import { useBriefly } from './useBriefly.js';
 
-/** The bar above every screen of a room: code, run, pace, pause. */
+/**
+ * The bar at the top of every screen in a room, with the room code, the current run, the speed and the Pause
+ * button.
+ */
 export function TopBar() {
   const screen = useScreen();
   const text = strings.value;
@@ -46,7 +49,7 @@ export function TopBar() {
   );
 }
 
-/** Opens a page of its own for the projector, which may be another screen of this machine. */
+/** A button that opens the projector view in a new window, which can be moved to a second display. */
 function WallButton() {
   const text = strings.value.bar;
   const { query } = useInvite();
@@ -93,7 +96,7 @@ function RunChip() {
   );
 }
 
-/** The screen is about all groups alike. */
+/** Returns whether the current view covers all groups instead of a single one. */
 function isOfAll(screen: Screen): boolean {
   const view = screen.view.value;
   return view === 'lobby' || (view === 'stage' && screen.isOverview.value);
@@ -122,7 +125,7 @@ function RunControls() {
   const hostOnly = screen.hostOnly();
   const closed = closedVoters(status, screen.tabs).map((tab) => tab.name);
   const openAgain = closed.length === 0 ? null : text.openAgain(closed.join(', '));
-  // The group's name, where all are shown.
+  // These controls apply to one run, so hide them while all groups are shown.
   if (!screen.isOn || (screen.groups.length > 0 && isOfAll(screen))) return null;
   return (
     <div class={`controls ${screen.mayDrive ? '' : 'wide-only'}`}>
@@ -136,7 +139,8 @@ function RunControls() {
         <kbd>{text.space}</kbd>
       </Button>
       <Button
-        // The button is there even if there is nothing to calm: else, on a projector, it would tell of secret liars.
+        // Show this button even without faults. Otherwise its presence on a projector would reveal secret
+        // Byzantine nodes.
         off={hostOnly}
         title={openAgain === null ? text.calmTitle : `${text.calmTitle}. ${openAgain}`}
         onClick={() => {
@@ -150,7 +154,7 @@ function RunControls() {
   );
 }
 
-/** `act` does what may fail, and says so. */
+/** The buttons that switch the language and theme. `act` runs an action and displays any error. */
 export function LanguageAndTheme({ act }: Pick<Screen, 'act'>) {
   const text = strings.value;
   return (
@@ -173,7 +177,7 @@ export function LanguageAndTheme({ act }: Pick<Screen, 'act'>) {
   );
 }
 
-/** Language, theme, keys. */
+/** The buttons for the language, the theme and the keyboard shortcuts. */
 export function Preferences() {
   const screen = useScreen();
   const text = strings.value;

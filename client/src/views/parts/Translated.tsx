@@ -4,8 +4,8 @@ import { useTick } from './useTick.js';
 const lookEveryMs = 2_000;
 
 /**
- * The page asks not to be translated. Where a browser does it all the same, it puts each text into an element of its own, which nothing of ours makes: there the
- * text stays as it was, whatever happens.
+ * Warns the user if the browser has translated the page despite its opt-out. Translation wraps each text in a
+ * `font` element, after which the text no longer updates.
  */
 export function Translated() {
   useTick(lookEveryMs);

@@ -5,7 +5,10 @@ import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 import { Sentence } from './Sentence.js';
 
-/** Somebody posed as a tab of this room, came between two, or tampered with the relay: who, and by which way. Until it is closed, or is another case. */
+/**
+ * Warns that a peer impersonated a tab, intercepted a link or tampered with relayed packets, and names the
+ * tab and route. Each distinct incident can be dismissed.
+ */
 export function UnprovenLine() {
   const screen = useScreen();
   const closed = useSignal<readonly string[]>([]);

@@ -1,4 +1,7 @@
-/** Takes files that are dropped anywhere on the page: the browser would leave it for them. Answers with a function that ends it. */
+/**
+ * Calls `open` with a file that is dropped anywhere on the page, and stops the browser from navigating to it.
+ * Returns a function that removes the listeners.
+ */
 export function onDropped(open: (file: File) => void): () => void {
   const over = (event: DragEvent): void => event.preventDefault();
   const drop = (event: DragEvent): void => {

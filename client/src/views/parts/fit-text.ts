@@ -1,11 +1,14 @@
 import { fontFamily } from './font.js';
 
-/** Widths asked for are remembered up to so many: states and names recur. */
+/** Maximum number of cached text widths. The same names and states are measured repeatedly. */
 const widthsMax = 500;
 const widths = new Map<string, number>();
 let context: CanvasRenderingContext2D | null = null;
 
-/** As many of `parts` as fit into `room` CSS pixels, the first one shortened where even that is too long. */
+/**
+ * Joins as many of `parts` as fit into `maxWidth` CSS pixels. Truncates the first part if even that is too
+ * long.
+ */
 export function fitParts(parts: readonly string[], room: number, fontPx: number, weight: 400 | 600): string {
   for (let count = parts.length; count > 1; count--) {
     const text = parts.slice(0, count).join(' · ');
@@ -14,7 +17,10 @@ export function fitParts(parts: readonly string[], room: number, fontPx: number,
   return shortened(parts[0] ?? '', room, fontPx, weight);
 }
 
-/** The same in up to `linesMax` lines: where the first part is too long for one, it breaks between its words. */
+/**
+ * Fits text parts into at most `maxLines` lines. If the first part is too long for one line, it is wrapped at
+ * spaces.
+ */
 export function fitLines(
   parts: readonly string[],
   room: number,

@@ -1,7 +1,7 @@
-/** The size of the page's text in CSS pixels; the projector's is larger. */
+/** Returns the page's root font size in CSS pixels, which is larger in the projector view. */
 export function rootFontPx(): number {
   return Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
 }
 
-/** The font of canvases; the same as the style sheet's. */
+/** The font family for canvases. It must match the style sheet. */
 export const fontFamily = "'Inter Variable', 'Noto Sans KR', 'Noto Sans CJK KR', sans-serif";

@@ -10,7 +10,7 @@ export function Crown(props: Props & { readonly reign: number }) {
   );
 }
 
-/** A crown in a box of 24 by 18. */
+/** The SVG path of a crown, in a 24 by 18 box. */
 export const crownPath = 'M1 3l5.6 5L12 0l5.4 8L23 3l-2.6 15H3.6z';
 
 export function Pause(props: Props) {
@@ -37,7 +37,7 @@ export function Check(props: Props) {
   );
 }
 
-/** A fault. */
+/** A lightning bolt icon, which indicates a fault. */
 export function Bolt(props: Props) {
   return (
     <svg class={`icon ${props.class ?? ''}`} viewBox="0 0 12 12" aria-hidden="true">

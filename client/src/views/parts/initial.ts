@@ -1,4 +1,4 @@
-/** The first letter of a name, whole even where it is more than one code unit. */
+/** Returns the first character of a name in upper case, without splitting a surrogate pair. */
 export function initial(name: string): string {
   return [...name.trim()][0]?.toUpperCase() ?? '?';
 }

@@ -1,12 +1,15 @@
 import { isLoopback } from '../../check/index.js';
 import { useScreen } from '../screen.js';
 
-/** How others come in: the best address, and the link that the QR code holds. */
+/**
+ * Returns the details for inviting others to the room: the preferred address, the room code and the link for
+ * the QR code.
+ */
 export function useInvite(): {
-  /** As people type it. Browsers add `http://` by themselves, and nothing else. */
+  /** The address for typing by hand. It omits `http://`, the only scheme that browsers add automatically. */
   readonly address: string;
   readonly code: string;
-  /** The address's query: the room, and the host's key. */
+  /** The link's query string, with the room code and the host's key. */
   readonly query: string;
   readonly link: string;
   readonly isLocal: boolean;
@@ -26,12 +29,15 @@ export function useInvite(): {
   };
 }
 
-/** Whether browsers are likely to warn of this address: public certificates are for names, and `--https` is reached by a number. */
+/**
+ * Returns whether browsers are likely to show a certificate warning for this URL. HTTPS on an IP address, as
+ * `--https` serves it, has no publicly trusted certificate.
+ */
 export function mayWarn({ protocol, hostname }: URL): boolean {
   return protocol === 'https:' && /^[\d.]+$|^\[/.test(hostname);
 }
 
-/** A code as one would read it aloud: `maple otter 42`. */
+/** Formats a room code for reading aloud, such as `maple otter 42`. */
 export function spoken(code: string): string {
   return code.replaceAll('-', ' ');
 }

@@ -1,4 +1,6 @@
-/** A liar's marks, so that it is told apart without its colour: a jagged ring around its disc, and stripes over it. */
+/**
+ * Marks a Byzantine node's disc with a jagged ring and stripes, so that it is recognisable without colour.
+ */
 export function LieMarks(props: { readonly disc: number }) {
   return (
     <>
@@ -8,7 +10,7 @@ export function LieMarks(props: { readonly disc: number }) {
   );
 }
 
-/** The same in small, in a line of text. */
+/** A small jagged ring that marks a Byzantine node in a line of text. */
 export function LieMark() {
   return (
     <svg class="mark" viewBox="-12 -12 24 24" aria-hidden="true">
@@ -17,7 +19,7 @@ export function LieMark() {
   );
 }
 
-/** A star of so many short points between two radii. */
+/** Returns the SVG path of a star with `points` points between the inner and outer radius. */
 function jagged(points: number, inner: number, outer: number): string {
   const corners = Array.from({ length: points * 2 }, (_, i) => {
     const radius = i % 2 === 0 ? outer : inner;
@@ -27,7 +29,7 @@ function jagged(points: number, inner: number, outer: number): string {
   return `M${corners.join('L')}Z`;
 }
 
-/** Slanted lines within a circle. */
+/** Returns the SVG path of diagonal stripes inside a circle. */
 function stripes(radius: number): string {
   const lines: string[] = [];
   for (const share of [-0.84, -0.56, -0.28, 0, 0.28, 0.56, 0.84]) {

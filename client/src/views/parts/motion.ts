@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 
-/** Whether the person asks for less motion. */
+/** Whether the user has enabled the `prefers-reduced-motion` setting. */
 export const reducedMotion = signal(false);
 
 if (typeof matchMedia !== 'undefined') {

@@ -3,7 +3,10 @@ import { isThere } from '../model/waiting.js';
 import { quorumOf } from '../quorum.js';
 import type { Screen } from '../screen.js';
 
-/** The side of a cut on which this tab stands, though it does not vote; undefined where nothing parts the voters. */
+/**
+ * Returns the network partition that this tab belongs to as a voter or client, or undefined if it belongs to
+ * none.
+ */
 export function ownIsland(screen: Screen): Island | undefined {
   const { voters } = screen.app.status.value;
   const isUp = (id: string): boolean => screen.tabs.some((tab) => tab.id === id && isThere(tab));

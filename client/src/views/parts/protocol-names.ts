@@ -7,12 +7,12 @@ function introductionOf(protocol: string): Words {
   return known[protocol] ?? { name: protocol, text: '' };
 }
 
-/** A protocol's name as people write it. */
+/** Returns a protocol's display name. */
 export function protocolName(protocol: string): string {
   return introductionOf(protocol).name;
 }
 
-/** Its promise, in a few words. */
+/** Returns a short description of a protocol's guarantees. */
 export function protocolText(protocol: string): string {
   return introductionOf(protocol).text;
 }

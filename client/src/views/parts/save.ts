@@ -1,9 +1,9 @@
-/** Hands a value to the person as a file of JSON. */
+/** Downloads a value as a JSON file. */
 export function saveJson(name: string, value: unknown): void {
   save(name, new Blob([JSON.stringify(value, null, 2)], { type: 'application/json' }));
 }
 
-/** Hands lines to the person as a file of text. */
+/** Downloads lines as a text file. */
 export function saveLines(name: string, lines: readonly string[]): void {
   save(name, new Blob([`${lines.join('\n')}\n`], { type: 'text/plain' }));
 }
@@ -14,6 +14,6 @@ function save(name: string, file: Blob): void {
   link.href = address;
   link.download = name;
   link.click();
-  // The browser takes it up in a turn of its own.
+  // Revoke the URL later, because the browser starts the download asynchronously.
   setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }

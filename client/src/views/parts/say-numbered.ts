@@ -1,9 +1,12 @@
 import type { QuorateApi } from '../../api/types.js';
 
-/** As many as one can follow, and enough to get out of order. */
+/** The number of messages in a burst: few enough to follow on screen, and enough to be reordered. */
 export const numberedCount = 5;
 
-/** Says so many numbers at once, each to all: whoever hears them in another order, or not all of them, shows. */
+/**
+ * Broadcasts a burst of numbered messages concurrently, which makes reordered or missing deliveries easy to
+ * see.
+ */
 export async function sayNumbered(quorate: QuorateApi, name: string): Promise<void> {
   const numbers = Array.from({ length: numberedCount }, (_, i) => i + 1);
   await Promise.all(numbers.map((number) => quorate.broadcast(`${name} ${number}`)));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { shortNames, whatDiffers } from './shorter.js';
 
-test('a long name is as short as it can be without being another one’s', () => {
+test('abbreviates a long name to its shortest unique form', () => {
   const names = ['Ms Kim-Hernández (room 204)', 'Lea', 'Maximilian Alexander', 'Wolfgang Amadeus Huber'];
   expect(shortNames(names)).toEqual(['Ms Kim-Hernández', 'Lea', 'Maximilian', 'Wolfgang']);
   expect(shortNames([...names, 'Maximilian Alexandrov'])).toEqual([
@@ -15,7 +15,7 @@ test('a long name is as short as it can be without being another one’s', () =>
   expect(new Set(shortNames(same)).size).toBe(3);
 });
 
-test('of long words that begin alike what differs stays', () => {
+test('keeps the differing end of long texts that share a prefix', () => {
   const words = ['spaghetti with tomatoes and basil', 'spaghetti with tomatoes and onion', 'tea'];
   expect(words.map((word) => whatDiffers(word, words))).toEqual(['spa…basil', 'spa…onion', 'tea']);
 });

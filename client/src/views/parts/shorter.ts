@@ -1,13 +1,13 @@
-/** Names and words of up to so many letters are shown whole. */
+/** Names and commands of up to this many characters are not abbreviated. */
 const wholeMax = 16;
-/** So much of a beginning is left where what differs comes later. */
+/** The number of leading characters to keep when a common prefix is elided. */
 const headMax = 3;
-/** What stands before a name is none by itself: Ms, Dr. */
+/** A first word of up to this many characters, such as Ms or Dr, is treated as a title and not used alone. */
 const titleMax = 3;
 
 /**
- * The shortest form of each name that is nobody else's: `Maximilian Alexandrov` is Maximilian, or M. Alexandrov where there is another one. Names
- * that are short stay as they are.
+ * Abbreviates each long name to its shortest unique form. For example, `Maximilian Alexandrov` becomes
+ * `Maximilian`, or `M. Alexandrov` if there is another Maximilian.
  */
 export function shortNames(names: readonly string[]): readonly string[] {
   // The number that distinguishes two equal names must survive shortening.
@@ -27,7 +27,7 @@ function shorten(names: readonly string[]): readonly string[] {
   });
 }
 
-/** From the shortest to the longest; empty where a name has none. */
+/** Returns a name's abbreviations from shortest to longest. A form that does not apply is an empty string. */
 function formsOf(name: string): readonly string[] {
   const words = name.split(' ');
   const [first = '', second = ''] = words;
@@ -40,7 +40,7 @@ function formsOf(name: string): readonly string[] {
   return forms.map((form) => (form.length > wholeMax ? '' : form));
 }
 
-/** A long text that begins like one of the others, without what they share: `spa…onion`. */
+/** Shortens a long text by eliding the prefix that it shares with one of the others, as in `spa…onion`. */
 export function whatDiffers(text: string, others: readonly string[]): string {
   if (text.length <= wholeMax) return text;
   const shared = Math.max(0, ...others.map((other) => (other === text ? 0 : sharedBy(text, other))));

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
 
-/** Long enough to be read, and gone before it is taken for news. */
+/** How long the text stays visible, in ms. */
 const shownMs = 3000;
 
-/** A text that is taken back after a few seconds. */
+/** A state hook for a text that clears itself after a few seconds. */
 export function useBriefly(): readonly [string | null, (text: string | null) => void] {
   const [said, setSaid] = useState<{ readonly text: string | null }>({ text: null });
   useEffect(() => {

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 
-/** Whether a part of the element is in sight: not beyond the edge of something that scrolls. False until that is known. */
+/** Tracks whether any part of an element is scrolled into view. It is false until the first observation. */
 export function useInSight<E extends Element>(): {
   readonly ref: { current: E | null };
   readonly isInSight: boolean;

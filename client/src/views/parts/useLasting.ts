@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 
-/** Whether something has been so for this long, without a break. */
+/** Returns true once a condition has held continuously for `durationMs`. */
 export function useLasting(isSo: boolean, forMs: number): boolean {
   const [isLong, setLong] = useState(false);
   useEffect(() => {

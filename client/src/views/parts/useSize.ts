@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 export type Size = { readonly width: number; readonly height: number };
 
-/** The size of an element in CSS pixels, kept up to date. Put `ref` on it. */
+/** Tracks the size of an element in CSS pixels. Attach the returned `ref` to the element. */
 export function useSize<E extends Element>(): { readonly ref: { current: E | null }; readonly size: Size } {
   const ref = useRef<E>(null);
   const [size, setSize] = useState<Size>({ width: 0, height: 0 });

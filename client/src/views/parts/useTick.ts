@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 
-/** Draws the view again every `everyMs`, for what changes with time alone. */
+/** Renders the component again every `everyMs`, for content that depends on the current time. */
 export function useTick(everyMs: number): void {
   const [, setTick] = useState(0);
   useEffect(() => {

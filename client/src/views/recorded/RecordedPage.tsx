@@ -11,20 +11,23 @@ import { ScreenProvider } from '../screen.js';
 import { Laptop } from '../stage/Stage.js';
 import type { RecordedScreen } from './recorded-screen.js';
 
-/** Where runs are opened that are over. */
+/** Opens recordings and scenarios of finished runs for display. */
 export interface RecordedRuns {
   readonly screen: ReadonlySignal<RecordedScreen>;
-  /** A run is being played again. */
+  /** True while a run is being simulated again. */
   readonly isPlaying: ReadonlySignal<boolean>;
-  /** Why what was asked for is not there, or is something else; null: nothing is wrong. */
+  /** Why the requested run could not be opened or differs from what was requested, or null. */
   readonly trouble: ReadonlySignal<string | null>;
-  /** Opens what was saved, or a scenario. Answers whether it can: else what is shown stays. */
+  /**
+   * Opens a recording or a scenario file. Resolves to false on failure, in which case the current run stays
+   * displayed.
+   */
   open(file: File): Promise<boolean>;
 }
 
 type Props = { readonly runs: RecordedRuns };
 
-/** A whole page for a run that is over: what went wrong, if anything did, above the Stage. */
+/** The page for viewing a finished run: a description of its failure, if any, above the cluster view. */
 export function RecordedPage({ runs }: Props) {
   const screen = runs.screen.value;
   const text = runStrings.value.recordings;
@@ -86,7 +89,7 @@ export function RecordedPage({ runs }: Props) {
   );
 }
 
-/** What the simulator has found: the rule, and what broke it. */
+/** Describes the failure that the simulator found: the violated invariant and its cause. */
 function WentWrong({ screen, broken }: { readonly screen: RecordedScreen; readonly broken: Broken }) {
   const text = runStrings.value.recordings;
   const { safety } = runStrings.value;
@@ -112,7 +115,7 @@ function WentWrong({ screen, broken }: { readonly screen: RecordedScreen; readon
   );
 }
 
-/** The browser's own way to a file, under a button like all others. */
+/** A button that opens the browser's file picker. */
 function Choose({
   runs,
   text,
@@ -132,7 +135,8 @@ function Choose({
         onChange={({ currentTarget }) => {
           const [file] = currentTarget.files ?? [];
           if (file !== undefined) void runs.open(file);
-          // The same file, once it is mended, is another choice.
+          // Reset the input, so that choosing the same file again after editing it fires another change
+          // event.
           currentTarget.value = '';
         }}
       />

@@ -8,11 +8,11 @@ import type { FinishedRun } from '../past.js';
 /** Reduces a recording's events to the view state that the screens draw. */
 export function finishedRunOf({ run, heard }: RecordedRun): FinishedRun {
   const localMs = heard.at(-1)?.wallMs ?? 0;
-  // Lab time needs no more than where it began and how fast it went.
-  const events = heard
+  // Reconstructing the clock needs only the first event and the changes of speed.
+  const clockEvents = heard
     .filter(isTold)
     .filter(({ type }, i) => i === 0 || type === 'pace' || type === 'keyframe');
-  const { clock } = reduce(emptyView(run), { run, events, nowMs: localMs, clock: newClock() });
+  const { clock } = reduce(emptyView(run), { run, events: clockEvents, nowMs: localMs, clock: newClock() });
   const of = new Recording(
     run,
     heard.map((each) => ({

@@ -9,7 +9,7 @@ import { loadRunScreens } from '../RunScreen.js';
 import { applyTheme, theme } from '../theme.js';
 import { RecordedPage, type RecordedRuns } from './RecordedPage.js';
 
-/** Shows runs that are over in an element of the page. */
+/** Renders the recording viewer into an element. */
 export function mountRecorded(runs: RecordedRuns, element: Element): void {
   applyTheme(theme.peek());
   import('../fonts.js').catch((cause: unknown) => console.warn('The fonts could not be loaded:', cause));

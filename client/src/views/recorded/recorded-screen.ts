@@ -5,16 +5,19 @@ import { reducers } from '../reducers.js';
 import { Screen } from '../screen.js';
 import { finishedRunOf } from './finished-run.js';
 
-/** From this width on there is room for both, the picture and what led to it. */
+/** Minimum window width at which the event log fits beside the cluster diagram. */
 const wideMinPx = 1_000;
 
-/** Lab time in which a vote is won, or an entry committed, and a person's time in which one can follow that. */
+/**
+ * A replay covers enough cluster time for an election or a commit, and stretches it over several seconds of
+ * real time.
+ */
 const ledToMs = 300;
 const replayForMs = 12_000;
 
-/** A person's choices while they look at a run that is over: its end stands in the place of now. */
+/** The UI state for viewing a recording, in which the end of the run takes the place of the present. */
 export class RecordedScreen extends Screen {
-  /** When something went wrong, on the clock of the panels; null where nothing did at one moment. */
+  /** The cluster time of the failure, or null if there is no failure at a specific time. */
   readonly #brokenMs: number | null;
 
   constructor(app: App) {
@@ -28,13 +31,13 @@ export class RecordedScreen extends Screen {
     if (finished !== null) this.showBroken();
   }
 
-  /** Shows the moment at which something went wrong, with what led to it; the end where there is none. */
+  /** Shows the time of the failure with the events that led to it, or the end of the run if there is none. */
   showBroken(): void {
     this.goBack(this.#brokenMs ?? this.store.liveMs());
     if (this.#brokenMs !== null && innerWidth >= wideMinPx) this.panel.value = 'events';
   }
 
-  /** Shows slowly how it came to that. */
+  /** Replays the lead-up to the failure in slow motion. */
   replayBroken(): void {
     if (this.#brokenMs === null) return;
     const fromMs = Math.max(0, this.#brokenMs - ledToMs);

@@ -6,10 +6,16 @@ import { Button } from '../parts/Button.js';
 import { type Screen, useScreen } from '../screen.js';
 
 const shown = 6;
-/** More are counted: the clients of a whole class. */
+/**
+ * Maximum number of names in a fault's line. Longer lists, such as all clients in a class, are shown as a
+ * count.
+ */
 const namesMax = 5;
 
-/** The faults that are on and the tabs that are closed, each fault with what it has touched, so that nobody takes an idle fault for a passed test. */
+/**
+ * Lists the active faults and closed tabs. Each fault shows how many messages it has affected, so that a
+ * fault with no effect is not mistaken for a tolerated one.
+ */
 export function ActiveFaults() {
   const screen = useScreen();
   const text = runStrings.value.faults;

@@ -8,7 +8,7 @@ import { quorumOf } from '../quorum.js';
 import { useScreen } from '../screen.js';
 import { reignVar } from '../theme.js';
 
-/** Words that nobody has carried out yet, where a leader is not believed: one bar each says how many agree. */
+/** Lists the PBFT commands that have not been executed yet, each with a bar that counts its prepares. */
 export function AgreeingOn(props: { readonly words: readonly Agreeing[] }) {
   const screen = useScreen();
   const { needed } = quorumOf(screen);

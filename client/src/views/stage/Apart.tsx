@@ -6,10 +6,13 @@ import { Sentence } from '../parts/Sentence.js';
 import { useScreen } from '../screen.js';
 import { violationOf } from './violation.js';
 
-/** By column, who holds something else there than most; columns where all hold the same are left out. */
+/** The nodes that differ from the majority in each column. Columns in which all nodes agree are omitted. */
 export type ApartBy = ReadonlyMap<number, ReadonlySet<string>>;
 
-/** By entries, whose store is another than that of most once it has applied them. */
+/**
+ * Returns, for each displayed log index, the nodes whose store differs from the majority's after applying
+ * that entry.
+ */
 export function storesApart(
   columns: readonly Column[],
   stores: Contents,
@@ -21,7 +24,7 @@ export function storesApart(
   });
 }
 
-/** By sequence numbers, who has another batch than most. */
+/** Returns, for each displayed sequence number, the replicas whose batch differs from the majority's. */
 export function batchesApart(
   columns: readonly Column[],
   batches: Contents,
@@ -46,7 +49,7 @@ function byColumn(columns: readonly Column[], apartOf: (index: number) => Readon
   );
 }
 
-/** In a sentence, where nodes first hold different things; `otherwise` while they hold the same. */
+/** Reports in one sentence where the nodes first diverge. Renders `otherwise` while they agree. */
 export function ApartLine(props: {
   readonly members: readonly Member[];
   readonly of: 'stores' | 'batches';

@@ -5,7 +5,10 @@ import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useScreen } from '../screen.js';
 
-/** Voters whose browsers have not kept their nodes, and for the host the way to give them their votes back. */
+/**
+ * A notice about voters that lost their identity and rejoined as new nodes, with a button for the host to
+ * make them voters again.
+ */
 export function BackAsNew() {
   const screen = useScreen();
   const text = runStrings.value.gone;

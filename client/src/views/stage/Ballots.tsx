@@ -13,7 +13,10 @@ import { useScreen } from '../screen.js';
 import { reignVar } from '../theme.js';
 import { RowName } from './RowName.js';
 
-/** What is chosen, in large, and how far it has come; on the Stage also what each voter has promised and accepted. */
+/**
+ * Shows the chosen Paxos value and the progress towards it. Outside the projector view, it also shows what
+ * each voter has promised and accepted.
+ */
 export function Ballots() {
   const screen = useScreen();
   const text = runStrings.value.ballots;
@@ -46,7 +49,9 @@ export function Ballots() {
   );
 }
 
-/** Where there are two, all others are held against the first. */
+/**
+ * The table of each voter's Paxos state. If two values were chosen, any that differs from `first` is marked.
+ */
 function Table(props: { readonly members: readonly Member[]; readonly first: ToldValue | undefined }) {
   const screen = useScreen();
   const text = runStrings.value.ballots;
@@ -74,7 +79,7 @@ function Table(props: { readonly members: readonly Member[]; readonly first: Tol
   );
 }
 
-/** One node's own, for the phone. */
+/** Shows one node's promised ballot, accepted value and chosen value, for the phone screen. */
 export function OwnBallots(props: { readonly observation: Observation }) {
   const text = runStrings.value.ballots;
   const { promised, accepted, chosen } = ballotsOf(props.observation);
@@ -123,7 +128,7 @@ function Row(props: {
   );
 }
 
-/** A ballot's number in its colour, which is that of its messages and of who has promised it. */
+/** Shows a ballot number in the colour that its messages and the nodes that promised it also use. */
 function Ballot(props: { readonly ballot: number; readonly isOpen?: boolean }) {
   const { profile } = useScreen();
   const { ballot } = props;

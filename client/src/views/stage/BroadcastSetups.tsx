@@ -7,7 +7,7 @@ import { useScreen } from '../screen.js';
 import { halfWay } from './half-way.js';
 import { StopWhen } from './StopWhen.js';
 
-/** Situations at the press of a button, where nobody leads. */
+/** The buttons that start scenarios and polls for broadcast protocols. */
 export function BroadcastSetups(props: { readonly members: readonly Member[] }) {
   const screen = useScreen();
   const text = runStrings.value.cluster;

@@ -23,13 +23,13 @@ import { SecretFaultNote } from './SecretFaultNote.js';
 import { useGlide } from './use-glide.js';
 import { useIslands, useSteady } from './use-islands.js';
 
-/** The cluster's panel: the ring with what travels on it, and the legend. */
+/** The panel that draws the ring of nodes, the messages between them and the legend. */
 export function Cluster() {
   const screen = useScreen();
   const text = runStrings.value;
   const { ref, size } = useSize<HTMLDivElement>();
   const all = useCluster();
-  // Who only learns what is chosen would take the room of those who choose it.
+  // In single-decree Paxos, show only the voters, because learners would take up their space.
   const isShown = ({ id }: Member): boolean =>
     screen.kind !== 'decision' || screen.app.status.value.voters.includes(id);
   const members = all.filter(isShown);
@@ -82,7 +82,7 @@ export function Cluster() {
                   colours: palette(),
                   profile: screen.profile,
                   isStill: reducedMotion.value,
-                  // From the last row it is a blot.
+                  // Omit the reason in the projector view, where it is too small to read.
                   lostText: (reason) => (screen.isWall ? '' : text.cluster.lost[reason]),
                   fontPx,
                 });
@@ -94,7 +94,7 @@ export function Cluster() {
       </div>
       <footer>
         <Legend />
-        {/* In the place of what is always so: nothing moves when the lab stands still. */}
+        {/* The pause indicator replaces the usual note, so that the layout does not shift on pausing. */}
         {isStill ? (
           <PaceMark hint={messages.hint} />
         ) : (
@@ -112,7 +112,7 @@ export function Cluster() {
   );
 }
 
-/** One ring, or, where cuts have parted the nodes, one for each island. */
+/** Lays out a single ring or, if the network is partitioned, one ring per partition. */
 function ringsOf(
   islands: readonly (readonly number[])[],
   count: number,

@@ -3,7 +3,7 @@ import { type Member, stateText } from '../members.js';
 import { wordsOf } from '../parts/protocol-words.js';
 import { useScreen } from '../screen.js';
 
-/** The cluster as a table, for screen readers; not seen. */
+/** A visually hidden table of the cluster's nodes, for screen readers. */
 export function ClusterTable(props: { readonly members: readonly Member[] }) {
   const text = runStrings.value;
   const { profile } = useScreen();

@@ -7,7 +7,10 @@ import { protocolName } from '../parts/protocol-names.js';
 import { useScreen } from '../screen.js';
 import { countCost, countedCommands, type Uncounted } from './count-cost.js';
 
-/** What a command costs under each protocol that was counted in this room, side by side, and below what the simulator counts. */
+/**
+ * Compares the cost of one command under each protocol measured in this room, with the simulator's figures
+ * below each.
+ */
 export function Costs() {
   const screen = useScreen();
   const done = useSignal<number | null>(null);

@@ -6,10 +6,10 @@ import { tintOf } from '../protocols.js';
 import { useScreen } from '../screen.js';
 import { reignVar } from '../theme.js';
 
-/** The last ones have room. */
+/** The number of recent commands to display. */
 const shownMax = 12;
 
-/** The words that everybody will read, in their order. */
+/** Lists the most recently committed commands in log order. */
 export function Decided() {
   const screen = useScreen();
   const text = runStrings.value.story;

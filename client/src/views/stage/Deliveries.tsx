@@ -16,10 +16,16 @@ import { useInSight } from '../parts/useInSight.js';
 import { useScreen } from '../screen.js';
 import { reignVar } from '../theme.js';
 
-/** Of more columns most are out of sight, and only their names are there: all of them took longer than a frame has. */
+/**
+ * With more columns than this, only the visible ones are rendered in full, because rendering all of them
+ * exceeds the frame budget.
+ */
 const wholeMax = 12;
 
-/** Deliveries of every node, side by side, each in its own order; those that another has in another order are marked. */
+/**
+ * Shows each node's delivered messages in its own column and marks those that other nodes delivered in a
+ * different order.
+ */
 export function Deliveries() {
   const screen = useScreen();
   const text = runStrings.value.deliveries;
@@ -48,7 +54,7 @@ export function Deliveries() {
       {reference.length === 0 ? (
         <p class="empty">{text.empty}</p>
       ) : (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: who has no pointer scrolls it by keys
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users need the focus to scroll it
         <div class="delivery-columns" tabIndex={0} style={{ '--columns': columns.length }}>
           {columns.map(({ member, before, shown }, i) => (
             <Column
@@ -69,7 +75,10 @@ export function Deliveries() {
   );
 }
 
-/** The verdict of the columns; where some of them is lost, they can't say that nothing differs. */
+/**
+ * Summarises the differences between the columns. If trace reports were lost, it does not claim that all
+ * orders agree.
+ */
 function verdictOf(moved: number, missing: number, lost: number): string {
   const { deliveries, notShown: text } = runStrings.value;
   if (lost === 0) return deliveries.verdict(moved, missing);
@@ -77,7 +86,10 @@ function verdictOf(moved: number, missing: number, lost: number): string {
   return moved + missing === 0 ? incomplete : `${deliveries.verdict(moved, missing)} · ${incomplete}`;
 }
 
-/** How the newest broadcast came to everybody, where the protocol's messages tell. */
+/**
+ * Shows the hop count and redundancy of the latest broadcast, if the protocol's messages carry that
+ * information.
+ */
 function LastSpread(props: {
   readonly reference: readonly Delivered[];
   readonly reached: readonly (readonly Delivered[])[];
@@ -103,7 +115,7 @@ type ColumnProps = {
   readonly before: number;
   readonly shown: readonly Delivered[];
   readonly compared: Compared;
-  /** Whether it is to be there wherever it stands. */
+  /** Whether to render the column's content even when it is scrolled out of view. */
   readonly isWhole: boolean;
   readonly isFirst: boolean;
 };

@@ -21,7 +21,7 @@ const contents: { readonly [P in Panel]: () => JSX.Element | null } = {
   node: Inspector,
 };
 
-/** The panel that somebody has opened. It comes from the edge and lies above the others: nothing else moves. */
+/** Renders the open side panel. It slides in above the other content, so that the layout does not shift. */
 export function EdgePanel() {
   const screen = useScreen();
   const panel = screen.panel.value;
@@ -41,7 +41,7 @@ function Edge(props: { readonly panel: Panel; readonly children: JSX.Element }) 
   useLayoutEffect(() => {
     const edge = ref.current;
     const opener = document.activeElement;
-    // Whoever was in it goes on where they came from.
+    // If the focus is inside the panel when it closes, return it to the element that opened the panel.
     return () => {
       if (edge?.contains(document.activeElement) === true && opener instanceof Element) focus(opener);
     };

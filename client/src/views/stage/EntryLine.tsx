@@ -6,7 +6,7 @@ import { useWords } from '../parts/protocol-words.js';
 import { useScreen } from '../screen.js';
 import { ApartLine } from './Apart.js';
 
-/** The number above a column of the logs; pressed, its entry is followed, and pressed again no longer. */
+/** The index above a column of the logs. Clicking it selects or deselects that entry. */
 export function IndexButton(props: { readonly index: number }) {
   const { chosenEntry } = useScreen();
   const { index } = props;
@@ -26,7 +26,7 @@ export function IndexButton(props: { readonly index: number }) {
   );
 }
 
-/** The state of the entry that is followed, in a line that is always there. */
+/** Describes the selected log entry. The line is always rendered, so that the layout does not shift. */
 export function EntryLine(props: { readonly members: readonly Member[] }) {
   const screen = useScreen();
   const text = runStrings.value.logs;
@@ -38,7 +38,7 @@ export function EntryLine(props: { readonly members: readonly Member[] }) {
     const cell = observation === null ? null : cellAt(observation, index);
     return cell?.kind === 'entry' ? [cell] : [];
   });
-  // Where logs differ, the committed one is the entry; else the one of the newest term may become it.
+  // If the logs differ, describe the committed entry, or else the one from the newest term.
   const cell = cells.find((each) => each.committed) ?? cells.toSorted((a, b) => b.reign - a.reign)[0];
   if (cell === undefined) return <Idle />;
   const held = cells.filter((each) => each.reign === cell.reign).length;
@@ -47,7 +47,7 @@ export function EntryLine(props: { readonly members: readonly Member[] }) {
     text.entry(index, words.mine.reign(cell.reign)),
     text.held(held, props.members.length),
     cell.committed ? text.committed : text.uncommitted,
-    // A page that only watches sends no commands.
+    // A spectator submits no commands, so it cannot know an entry's text.
     ...(screen.app.watching ? [] : [own === undefined ? text.unknown : text.command(written(own))]),
   ];
   return (

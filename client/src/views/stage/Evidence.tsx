@@ -1,4 +1,4 @@
-import type { Evidence as Told } from '../../api/types.js';
+import type { Evidence as EvidencePiece } from '../../api/types.js';
 import { runStrings } from '../../strings/index.js';
 import { localAt } from '../model/clock.js';
 import { accusedOf } from '../model/evidence.js';
@@ -6,21 +6,26 @@ import { Button } from '../parts/Button.js';
 import { type Screen, useScreen } from '../screen.js';
 import { behindMs } from './safety-shown.js';
 
-/** Who is known to have contradicted themselves in the run that is looked at, by the moment that is shown. */
+/**
+ * Returns the nodes that the evidence accuses of equivocation in the displayed run, as of the displayed time.
+ */
 export function liesOf(screen: Screen): ReturnType<typeof accusedOf> {
   const { run } = screen.app.status.value;
   const past = screen.store.past.shown.value;
-  const isThen = (each: Told): boolean =>
+  const isThen = (each: EvidencePiece): boolean =>
     past === null || localAt(past.view.clock, finderOf(each), each.atMs + behindMs(screen)) <= past.localMs;
   return accusedOf(screen.app.evidence.value.filter((each) => each.run === run && isThen(each)));
 }
 
-/** Whose clock says when it came out. */
-function finderOf(told: Told): string {
+/** Returns the node that detected the conflict, whose clock timestamps the evidence. */
+function finderOf(told: EvidencePiece): string {
   return told.kind === 'signed' ? told.foundBy : told.hearings[1].by;
 }
 
-/** The same in a sentence; `isOpen`: with their names. */
+/**
+ * Describes the accused nodes in a sentence. It names them only if they have been revealed, which
+ * `isRevealed` indicates.
+ */
 export function sayLies(screen: Screen): { readonly said: string; readonly isOpen: boolean } {
   const { kind, nodes } = liesOf(screen);
   const liars = screen.app.room.value?.liars ?? [];
@@ -30,8 +35,8 @@ export function sayLies(screen: Screen): { readonly said: string; readonly isOpe
 }
 
 /**
- * Says that some node has said two things where it may say one; empty while none is known to have. A class is to find out first which
- * node it is: its name stands here once it has been revealed, or where somebody asks.
+ * Announces that a node has equivocated, and renders nothing without evidence. The node's name stays hidden
+ * until it is revealed or a user opens the evidence, so that the class can work it out.
  */
 export function Evidence() {
   const screen = useScreen();

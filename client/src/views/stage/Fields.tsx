@@ -5,10 +5,10 @@ import { useWords } from '../parts/protocol-words.js';
 import { useScreen } from '../screen.js';
 
 const indexNames = ['lastIndex', 'commitIndex', 'appliedIndex'] as const;
-/** Said already by the observation itself. */
+/** A detail field that is omitted because it duplicates the observation's epoch. */
 const saidAlready = 'currentTerm';
 
-/** The node's state in full, as far as its protocol tells it. */
+/** Lists every field of the state that a node's protocol reports. */
 export function Fields(props: { readonly member: Member }) {
   const screen = useScreen();
   const text = runStrings.value.inspector;
@@ -18,7 +18,7 @@ export function Fields(props: { readonly member: Member }) {
   const nameIfNode = (value: string | number | boolean | null): string => {
     if (typeof value === 'number') return num(value);
     if (typeof value !== 'string') return value === null ? '–' : String(value);
-    // One node's id, or those of several.
+    // The value may be a node id or a space-separated list of ids.
     const words = value.split(' ');
     return words.every((word) => screen.tab(word) !== undefined)
       ? words.map((id) => screen.nameOf(id)).join(', ')
@@ -33,7 +33,7 @@ export function Fields(props: { readonly member: Member }) {
   const known = (name: string, value: string | number | boolean | null): string | undefined =>
     runStrings.value.sequences.values[name]?.[String(value)];
   const details = Object.entries(observation.detail).filter(([name]) => name !== saidAlready);
-  // A broadcast's counts of each origin go by its id.
+  // A broadcast protocol keys its per-sender counts by node id, so replace the id with a name.
   const named = (name: string): string => {
     const origin = /^delivered of (\S+)$/.exec(name)?.[1];
     return origin === undefined ? name : runStrings.value.deliveries.deliveredOf(screen.nameOf(origin));

@@ -9,13 +9,13 @@ import { SaveRun } from './SaveRun.js';
 
 const shown = 14;
 
-/** The last things that happened, the newest first, in sentences. */
+/** Lists the latest events of the run as sentences, newest first. */
 export function Happened() {
   const screen = useScreen();
   const text = runStrings.value.happened;
   const view = screen.store.panels.value;
   const jump = screen.jumpedTo.value;
-  // In a simulation all goes by at full speed, and a transcript has the same times.
+  // A recording of a simulation runs at full speed, so show milliseconds, as its transcript does.
   const digits = screen.app.recorded === undefined ? 2 : 3;
   const items = view.happened.slice(-shown).reverse();
   return (
@@ -42,12 +42,15 @@ export function Happened() {
   );
 }
 
-/** Whether the event that was jumped to is what a sentence tells. */
+/** Returns whether a log item covers the event that the user jumped to. */
 function isAt({ node, atMs, lastMs }: Happening, jump: Jump | null): boolean {
   return node === jump?.node && jump.atMs > atMs - 1 && jump.atMs < lastMs + 1;
 }
 
-/** The sentence of a happening in the language of the screen; a code without one shows as it is, with its data. */
+/**
+ * Returns the localised sentence for an event log item. An item with an unknown code is shown as its raw code
+ * and data.
+ */
 export function sentenceOf(item: Happening, nameOf: (id: string) => string): string {
   const { said, unknown } = runStrings.value.happened;
   const name = (id: string): string => isolated(nameOf(id));
@@ -55,7 +58,7 @@ export function sentenceOf(item: Happening, nameOf: (id: string) => string): str
   const code = item.code.startsWith('note:') ? item.code.slice('note:'.length) : null;
   const sentence = code === null ? said[item.code] : notes.value[code];
   const { value } = item.data;
-  // What the notes of Paxos call so is what somebody proposed.
+  // In Paxos notes, `value` is user-written text and must be redacted.
   const data = typeof value === 'string' ? { ...item.data, value: written(value) } : item.data;
   if (sentence !== undefined) return sentence(me, data, name);
   const told = Object.entries(data)
@@ -68,7 +71,10 @@ function nameIfNode(value: string | boolean | null, nameOf: (id: string) => stri
   return typeof value === 'string' && value.length === 26 ? nameOf(value) : String(value);
 }
 
-/** A range has grown by the repetition, and a list of nodes by as many as are new in it; other sentences say how often. */
+/**
+ * Returns whether to show an item's repetition count. It is redundant if the repetitions only extended a
+ * range or a list of nodes.
+ */
 function isRepeated(item: Happening): boolean {
   if (item.data['first'] !== undefined) return false;
   const nodes = item.data['nodes'];

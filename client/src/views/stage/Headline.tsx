@@ -24,10 +24,13 @@ import { sayViolation } from './say-violation.js';
 import { useAlarm } from './use-alarm.js';
 import { useIslands } from './use-islands.js';
 
-/** At which one can follow single messages. */
+/** A speed at which individual messages can be followed by eye. */
 const followedPace = 1 / 20;
 
-/** The ways through time, at fixed places: nothing moves under a pointer. */
+/**
+ * The buttons that step back, replay and return to the present. All are always rendered, so that none moves
+ * under the pointer.
+ */
 function Ways() {
   const screen = useScreen();
   const text = runStrings.value.story;
@@ -36,7 +39,7 @@ function Ways() {
   const past = screen.store.past.shown.value;
   const isNow = past === null && screen.jumpedTo.value === null;
   const last = moments.findLastIndex((moment) => past === null || moment.atMs <= past.labMs);
-  // Nobody has slowed the simulator down.
+  // A recording of a simulation runs at full speed, so its replay needs an explicit slowdown.
   const pace = screen.app.recorded === undefined ? clock.pace : Math.min(clock.pace, followedPace);
   const replay = replayOf(moments, last, pace);
   return (
@@ -68,10 +71,13 @@ function Ways() {
 
 type Said = { readonly text: string; readonly why: string; readonly isViolation?: boolean };
 
-/** What happened, in one sentence that the last row can read, with its reason below. */
+/**
+ * Shows the headline, a large sentence about the current state of the run, with its explanation and the
+ * timeline below.
+ */
 export function Headline() {
   const screen = useScreen();
-  // What is news now is none in a few seconds.
+  // Render again every second, because headlines expire with time.
   useTick(1_000);
   const question = screen.question.value;
   const alarm = useAlarm();
@@ -87,7 +93,7 @@ export function Headline() {
         {said !== null && (
           <>
             <h1 title={plain(said.text)}>
-              {/* A word is largest here: whoever wants to hide it presses it here first. */}
+              {/* Make user-written text clickable here, because the headline is where the host most wants to hide it. */}
               <Sentence text={said.text} quote={(word) => <WrittenWord text={word} />} />
             </h1>
             <p title={plain(said.why)}>
@@ -104,7 +110,9 @@ export function Headline() {
   );
 }
 
-/** Chooses the headline. An agreement violation outranks all other news for the rest of the run. */
+/**
+ * Chooses the text of the headline. An agreement violation outranks all other events for the rest of the run.
+ */
 export function sayHeadline(screen: Screen, alarm: Said | null, cutOff: Said | null): Said | null {
   const question = screen.question.value;
   const violation = sayViolation(screen);
@@ -114,7 +122,10 @@ export function sayHeadline(screen: Screen, alarm: Said | null, cutOff: Said | n
   return said !== null && violation === null && isQuestionPending(screen) ? { ...said, why: '' } : said;
 }
 
-/** What a cut leaves of them: nobody can decide, or whoever leads reaches too few. As long as that is so, both sides can say something. */
+/**
+ * Returns a headline if no partition has a quorum or the leader is in a minority partition. Returns null
+ * otherwise.
+ */
 function useCutOff(): Said | null {
   const screen = useScreen();
   const islands = useIslands(useCluster());
@@ -132,7 +143,10 @@ function useCutOff(): Said | null {
   };
 }
 
-/** The question, and what happens meanwhile; then its answer with the reason, and how many had said so. */
+/**
+ * Returns the headline during a poll: first the question and its progress, and then the correct answer, its
+ * explanation and how many students chose it.
+ */
 function sayOfQuestion(screen: Screen, question: QuestionInfo, alarm: Said | null): Said | null {
   const text = runStrings.value.questions;
   const { ask, before, choices } = wordsOfQuestion(screen, question);
@@ -164,21 +178,21 @@ function sayOfQuestion(screen: Screen, question: QuestionInfo, alarm: Said | nul
   };
 }
 
-/** Returns whether the overwritten entry that the question was about is back in the log. */
+/** Returns whether the overwritten entry that the poll was about is back in the log. */
 function isRetryShown(screen: Screen, { topic, about: [, , index, reign] }: QuestionInfo): boolean {
   const { story } = screen.store.panels.value;
   const word = story.waiting.get(`${index}/${reign}`);
   return topic === 'is-struck' && word !== undefined && isRetried(story, word);
 }
 
-/** Where a screen is too narrow for a sentence, its end is read there. */
+/** Strips the markup from a sentence, for the tooltip that shows it in full on a narrow screen. */
 function plain(sentence: string): string {
   return pieces(sentence)
     .map(({ text }) => text)
     .join('');
 }
 
-/** What the headline says of now, where nobody is asked anything. */
+/** Returns the headline for the current state of the run, ignoring polls. */
 export function sayNow(screen: Screen): Said | null {
   const last = screen.store.panels.value.story.moments.at(-1);
   const isCutNews = last?.kind === 'cut' && screen.store.localNowMs() - last.seenMs < newsMs;
@@ -187,7 +201,10 @@ export function sayNow(screen: Screen): Said | null {
   return { log: sayLog, decision: sayDecision, broadcast: sayBroadcast }[screen.kind](screen);
 }
 
-/** Their tabs are closed, or their phones locked: nobody can tell, and nobody has crashed them. */
+/**
+ * Returns whether all these nodes' tabs are absent, for example closed or on a locked phone, instead of
+ * crashed on purpose.
+ */
 function areGone({ tabs }: Screen, nodes: readonly string[]): boolean {
   return nodes.every((node) => tabs.find(({ id }) => id === node)?.presence === 'crashed');
 }
@@ -213,7 +230,8 @@ function sayLog(screen: Screen): Said | null {
     }
     case 'two-lead': {
       const { node, stale } = headline;
-      // A phone is locked: it does nothing, and is missed soon.
+      // A stale leader with a silent link is probably a locked phone. It is inactive and will soon be
+      // reported as down.
       if (screen.tabs.find(({ id }) => id === stale)?.link === 'silent')
         return { text: text.leads(name(node)), why: text.ledBefore(name(stale)) };
       return { text: text.twoLead(name(node), name(stale)), why: text.twoLeadWhy(name(stale)) };

@@ -10,12 +10,12 @@ import { useScreen } from '../screen.js';
 import { reignVar } from '../theme.js';
 import { AgreeingOn } from './Agreeing.js';
 
-/** The last ones have room. */
+/** The number of recent log segments to display. */
 const piecesMax = 16;
-/** Entries without words in a row are no more slices than this. */
+/** Maximum number of slices drawn for a run of internal entries. */
 const slicesMax = 3;
 
-/** All that was written as one history, which forks where the logs part. */
+/** Draws all nodes' logs as a single log that forks where they diverge. */
 export function History() {
   const screen = useScreen();
   const text = runStrings.value.story;
@@ -54,7 +54,7 @@ function isWord({ kind }: Piece): boolean {
   return kind === 'word';
 }
 
-/** Words as blocks, solid once they are decided; entries without words as slices. */
+/** Draws commands as blocks, which are solid once committed, and internal entries as thin slices. */
 function Pieces(props: { readonly pieces: readonly Piece[] }) {
   const screen = useScreen();
   const text = runStrings.value.story;
@@ -62,7 +62,8 @@ function Pieces(props: { readonly pieces: readonly Piece[] }) {
   return (
     <ol class="pieces">
       {props.pieces.slice(-piecesMax).map((piece, place) => {
-        // The newest stands first in its line, at the end: what has no room any more is in a next one, which nobody sees.
+        // Lay out the newest segment first, from the end of the line, so that older ones wrap onto a hidden
+        // line.
         const order = -place;
         if (piece.kind === 'wordless') {
           return (
@@ -94,7 +95,7 @@ function Pieces(props: { readonly pieces: readonly Piece[] }) {
   );
 }
 
-/** Lines from the beginning to each way on; the rows are equally high. */
+/** Draws curves from the common prefix to each branch, assuming rows of equal height. */
 function Fork({ ways }: { readonly ways: number }) {
   const middle = ways * 5;
   return (
@@ -106,7 +107,7 @@ function Fork({ ways }: { readonly ways: number }) {
   );
 }
 
-/** What has become of a branch, and who has it. */
+/** Shows whether a branch is committed and which nodes store it. */
 function Where({ branch }: { readonly branch: Branch }) {
   const screen = useScreen();
   const text = runStrings.value.story;

@@ -10,8 +10,8 @@ import { StepPanel } from './StepPanel.js';
 import { Waits } from './Waiting.js';
 
 /**
- * The node that was pressed: what one can do to it, what waits for it, and all that it tells. What changes with every heartbeat stands below what
- * is pressed, at a fixed height.
+ * The panel for the selected node: its controls, its pending messages and timers, and its full state. Content
+ * that changes with every heartbeat is below the buttons and has a fixed height.
  */
 export function Inspector() {
   const screen = useScreen();

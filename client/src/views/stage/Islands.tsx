@@ -6,10 +6,13 @@ import { useScreen } from '../screen.js';
 
 type Props = { readonly islands: readonly Island[]; readonly boxes: readonly Box[]; readonly fontPx: number };
 
-/** A narrower box has room for how many are there, not for what they can do. */
+/** A box narrower than this shows only its number of voters, and not whether it has a quorum. */
 const titleWidthEm = 13;
 
-/** A box around each island, with what it can do and who else is there. */
+/**
+ * Draws a box around each network partition, labelled with its voter count, its quorum status and its number
+ * of clients.
+ */
 export function Islands({ islands, boxes, fontPx }: Props) {
   const screen = useScreen();
   const { kind } = screen;

@@ -3,7 +3,7 @@ import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useScreen } from '../screen.js';
 
-/** The event that somebody has jumped to, and the way back to now. */
+/** Describes the event that the user has jumped to, with a button that returns to the live view. */
 export function Jumped() {
   const screen = useScreen();
   const jump = screen.jumpedTo.value;

@@ -7,11 +7,17 @@ import { useScreen } from '../screen.js';
 import { reignVar } from '../theme.js';
 import { RowName } from './RowName.js';
 
-/** Lab time that is shown at least, some election timeouts, and how much of it has passed. */
+/**
+ * The minimum span of cluster time in the chart, which covers several election timeouts, and the fraction of
+ * it that lies in the past.
+ */
 const spanMinMs = 1_200;
 const passedShare = 0.6;
 
-/** Who believes in a lease, and who has granted one, from when until when: on one true clock, whatever theirs show. */
+/**
+ * Charts the leases that each node holds and has granted, on a common true clock regardless of the nodes' own
+ * clocks.
+ */
 export function Leases({ spanMaxMs = Infinity }: { readonly spanMaxMs?: number }) {
   const screen = useScreen();
   const text = runStrings.value.leases;
@@ -22,14 +28,14 @@ export function Leases({ spanMaxMs = Infinity }: { readonly spanMaxMs?: number }
   const both = overlaps(spansOf.map(({ held }) => held));
   const nowMs = screen.store.labNowMs();
   const aheadMs = Math.max(0, ...spansOf.map(({ held }) => (held.at(-1)?.untilMs ?? 0) - nowMs));
-  // In steps of two, or all bars would shrink and grow with the longest.
+  // Scale in powers of two. Otherwise all bars would continually resize with the longest one.
   const doublings = Math.max(0, Math.ceil(Math.log2(aheadMs / (spanMinMs * (1 - passedShare)))));
   const spanMs = Math.min(spanMaxMs, spanMinMs * 2 ** doublings);
   const place = ({ fromMs, untilMs }: TimeSpan): { left: string; width: string } => {
     const share = (ms: number): number => Math.min(1, Math.max(0, (ms - nowMs) / spanMs + passedShare));
     return { left: `${100 * share(fromMs)}%`, width: `${100 * (share(untilMs) - share(fromMs))}%` };
   };
-  // Who believes in a lease while another leads is wrong.
+  // A node that considers its lease valid while another node is leader may serve stale reads.
   const stale =
     leader === null
       ? undefined

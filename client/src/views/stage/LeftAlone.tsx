@@ -5,12 +5,15 @@ import { isUp } from '../model/looks.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useScreen } from '../screen.js';
 
-/** PBFT: whoever has left the primary alone, and what they wait for. */
+/**
+ * PBFT: names the replicas that have started a view change without the others, and explains what they are
+ * waiting for.
+ */
 export function LeftAlone(props: { readonly members: readonly Member[] }) {
   const screen = useScreen();
   const { voters, nodes } = screen.app.status.value;
   const away = props.members.filter(({ id, look }) => isUp(look) && leftAlone(voters, nodes, id) !== null);
-  // What everybody told last says nothing of what was before.
+  // The summaries describe the present, so hide the note while an earlier time is shown.
   if (away.length === 0 || screen.isWall || screen.store.past.shown.value !== null) return null;
   return (
     <p class="why stage-note" role="status">

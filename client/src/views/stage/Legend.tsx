@@ -11,7 +11,7 @@ import { usePassiveView } from './passive-view.js';
 
 const base = { reign: 0, entries: 0, summary: {} };
 
-/** The meaning of the marks on the ring; always there. */
+/** The legend for the markers in the cluster diagram. */
 export function Legend() {
   const { kind, profile } = useScreen();
   const words = useWords();
@@ -95,7 +95,7 @@ function Lost() {
   );
 }
 
-/** While somebody who was revealed lies. */
+/** The legend item for Byzantine nodes, shown while a revealed one is active. */
 function Lies() {
   const liars = useScreen().app.room.value?.liars ?? [];
   if (!liars.some(({ revealed, ended }) => revealed && !ended)) return null;
@@ -107,7 +107,7 @@ function Lies() {
   );
 }
 
-/** The paths other than the direct one that links on the ring take. */
+/** The legend items for relayed and TURN links, shown if the diagram contains any. */
 function Detours() {
   const tabs = useCluster().map(({ tab }) => tab);
   const taken = new Set(tabs.flatMap((a) => (a?.detours ? tabs.map((b) => pathBetween(a, b)) : [])));

@@ -13,13 +13,13 @@ import { type ApartBy, storesApart } from './Apart.js';
 import { EntryLine, IndexButton } from './EntryLine.js';
 import { RowName } from './RowName.js';
 
-/** Width of a column and of the names before them, in units of the text's size. */
+/** The width of one log column and of the column of names, in em. */
 const columnEm = 2.25;
 const namesEm = 9;
-/** Rows lower than this have no room for ticks between them. */
+/** Rows shorter than this many em use the compact style, which has no room for ticks between rows. */
 const closeEm = 3.1;
 
-/** All logs below each other, index by index. */
+/** Shows every node's log in its own row, aligned by index. */
 export function Logs() {
   const screen = useScreen();
   const title = useWords().record;
@@ -80,7 +80,10 @@ function useColumns(width: number, last: number): readonly Column[] {
   return columnsOf(last, Math.max(4, room));
 }
 
-/** Where each slot is agreed on by itself no leader keeps count of what others have, and each node has promised something. */
+/**
+ * The legend of the logs. Multi-Paxos shows each node's promise instead of the leader's match and next
+ * indexes, which it does not have.
+ */
 function LogLegend(props: { readonly ofSlots: boolean }) {
   const text = runStrings.value.logs;
   return (
@@ -182,7 +185,7 @@ function Row(props: RowProps) {
 type CellProps = {
   readonly column: Column;
   readonly observation: Observation;
-  /** Its store after this entry is another than that of most. */
+  /** True if the node's store differs from the majority's after applying this entry. */
   readonly isApart?: boolean | undefined;
   readonly progress: Progress | null;
   readonly leaderReign: number;

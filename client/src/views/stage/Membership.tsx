@@ -6,7 +6,7 @@ import { eligible, nextVoters, votersMax, votersMin } from '../model/voters.js';
 import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 
-/** Buttons that change voters and leader while the protocol runs: for the host, and for tabs that came late. */
+/** The host's controls for adding and removing voters and transferring leadership during a run. */
 export function Membership() {
   const screen = useScreen();
   const text = runStrings.value.membership;
@@ -52,7 +52,9 @@ export function Membership() {
   );
 }
 
-/** Whom a change waits for, and the way out while it only waits. */
+/**
+ * Shows the progress of a membership change. It can be cancelled while the new nodes are still catching up.
+ */
 function Changing() {
   const screen = useScreen();
   const text = runStrings.value.membership;
@@ -69,7 +71,7 @@ function Changing() {
   );
 }
 
-/** The way out when a majority never comes back; what it costs stands beside it. */
+/** Offers an unsafe recovery, with a warning about its risks, when a majority of the voters is absent. */
 function MajorityGone() {
   const screen = useScreen();
   const text = runStrings.value.membership;
@@ -86,7 +88,7 @@ function MajorityGone() {
   );
 }
 
-/** The Stage goes on saying, to everybody, that a run began unsafely. */
+/** A permanent warning to all users that the run began with an unsafe recovery. */
 export function Unsafe() {
   const screen = useScreen();
   const { salvaged } = screen.app.status.value;
@@ -99,7 +101,7 @@ export function Unsafe() {
   );
 }
 
-/** What can be done with a voter: whoever has gone can't lead, but another may take the place, in one change. */
+/** The buttons for one voter: transfer leadership to it, replace it if it is absent, or remove it. */
 function OneVoter(props: {
   readonly member: Member;
   readonly changing: string | null;

@@ -6,11 +6,14 @@ import { type Screen, useScreen } from '../screen.js';
 import { reignVar } from '../theme.js';
 import { cutText } from './say-cut.js';
 
-/** So many are named, and on a phone. */
+/** The number of timeline events to label on wide and narrow screens. */
 const named = { wide: 6, narrow: 2 } as const;
 const narrowPx = 720;
 
-/** What happened so far in equal steps, and the way back to each. `differsAt`: the place where another way has come to something else. */
+/**
+ * A timeline of the run's events at equal spacing, on which the user can go back to any time. `differsAt`
+ * marks the position at which this branch first differs from its parent.
+ */
 export function Moments({ differsAt }: { readonly differsAt: number | null }) {
   const screen = useScreen();
   const text = runStrings.value.story;
@@ -23,7 +26,7 @@ export function Moments({ differsAt }: { readonly differsAt: number | null }) {
   const now = screen.app.recorded === undefined ? text.now : runStrings.value.recordings.end;
   const place = past === null ? moments.length : placeOf(moments, past.labMs, nowMs);
   const at = Math.floor(place);
-  // The moment that is shown, and the one before it, are among those that are named.
+  // Keep the displayed event and the one before it among the labelled ones.
   const first = Math.max(0, Math.min(moments.length - shownMax, at - 1));
   const shown = moments.slice(first, first + shownMax);
   const end = first + shown.length;
@@ -74,7 +77,7 @@ export function Moments({ differsAt }: { readonly differsAt: number | null }) {
   );
 }
 
-/** A moment in two or three words. */
+/** Returns a label of two or three words for a timeline event. */
 export function momentText(screen: Screen, moment: Moment | undefined): string {
   const text = runStrings.value.story.moments;
   const ofDecision = runStrings.value.decisionStory.moments;
@@ -107,7 +110,10 @@ export function momentText(screen: Screen, moment: Moment | undefined): string {
   }
 }
 
-/** The colours of who led when, as gradients with hard ends: two lanes, which differ while two lead. */
+/**
+ * Returns CSS gradients that colour the timeline by leader. The two lanes differ while two nodes act as
+ * leader.
+ */
 function lanesOf(screen: Screen, stretches: readonly Stretch[]): { '--newest': string; '--oldest': string } {
   const [first, end] = [stretches[0]?.from ?? 0, stretches.at(-1)?.to ?? 1];
   const percent = (place: number): string => `${((place - first) / (end - first)) * 100}%`;

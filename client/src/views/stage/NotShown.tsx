@@ -2,12 +2,12 @@ import { runStrings } from '../../strings/index.js';
 import { notShown } from '../model/tallies.js';
 import { useScreen } from '../screen.js';
 
-/** How many events there were that no panel of this page shows, where there are any. */
+/** Shows how many trace events never reached this page. Renders nothing if none are missing. */
 export function NotShown() {
   const text = runStrings.value.notShown;
   const { store } = useScreen();
   const { events, reports } = notShown(store.panels.value.tallies);
-  // Of the past only so much is kept.
+  // Hide the note for an earlier time, because the recording omits some events on purpose.
   if (store.past.shown.value !== null || (events === 0 && reports === 0)) return null;
   return (
     <p class="not-shown" title={text.hint}>

@@ -5,7 +5,10 @@ import { paceWords } from '../parts/PaceSlider.js';
 import { type Screen, useScreen } from '../screen.js';
 import { milestoneText } from './StopWhen.js';
 
-/** That all stands still, or what is shown was before; on a wall, which has no slider, also how fast it runs. */
+/**
+ * Indicates that the run is paused or that an earlier time is displayed. The projector view has no speed
+ * slider, so there it also shows the speed.
+ */
 export function PaceMark({ hint = '' }: { readonly hint?: string }) {
   const screen = useScreen();
   const { paused, pace, stoppedAt } = screen.app.status.value;
@@ -34,14 +37,14 @@ export function PaceMark({ hint = '' }: { readonly hint?: string }) {
   return screen.isWall ? <p class="pace-mark">{paceWords(pace)}</p> : null;
 }
 
-/** Why all stands still, as far as anybody has said. */
+/** Describes why the run is paused, if a reason was given. */
 export function stoppedText(screen: Screen, stoppedAt: Status['stoppedAt']): string {
   const text = runStrings.value.step;
   switch (stoppedAt) {
     case null:
       return strings.value.bar.paused;
     case 'question':
-      // Alone nobody asks anything.
+      // The playground has no polls.
       return screen.app.lab === null ? text.reasons.question : strings.value.bar.paused;
     case 'words':
       return text.reasons.words;

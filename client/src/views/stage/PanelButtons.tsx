@@ -4,7 +4,7 @@ import { type ButtonPanel, buttonPanels, useScreen } from '../screen.js';
 import { rulesInShort } from './Safety.js';
 import { safetyShown } from './safety-shown.js';
 
-/** The panels that there is something to see in. */
+/** Returns the side panels that have content for the current run. */
 export function usePanels(): readonly ButtonPanel[] {
   const screen = useScreen();
   const safety = screen.safety.value;
@@ -20,7 +20,7 @@ export function usePanels(): readonly ButtonPanel[] {
   return buttonPanels.filter((panel) => isThere[panel]);
 }
 
-/** Opens the panels at the edge, one at a time; pressed again it closes. */
+/** The buttons that toggle the side panels, of which one is open at a time. */
 export function PanelButtons() {
   const screen = useScreen();
   const text = runStrings.value.panels;

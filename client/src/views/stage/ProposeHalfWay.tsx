@@ -6,7 +6,10 @@ import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 import { proposeHalfWay } from './half-way.js';
 
-/** Leaves a value that a single node has accepted, and just enough nodes: what can be chosen now? */
+/**
+ * A button that sets up a Paxos scenario in which one node has accepted a value and only a bare quorum is
+ * still running.
+ */
 export function ProposeHalfWay() {
   const screen = useScreen();
   const text = runStrings.value.ballots;

@@ -13,7 +13,7 @@ import { Logs } from './Logs.js';
 import { Sequences } from './Sequences.js';
 import { violationOf } from './violation.js';
 
-/** The half beside the cluster: what came of it all, and a line to add to it. */
+/** The pane beside the cluster diagram, which shows the protocol's results and an input for new commands. */
 export function Record() {
   const screen = useScreen();
   const text = runStrings.value;
@@ -42,13 +42,13 @@ export function Record() {
   );
 }
 
-/** A line to add to it all. */
+/** Renders the input that suits the protocol and this tab's permissions. */
 function AskSomething(props: { readonly title: string }) {
   const { kind, mayType } = useScreen();
   return kind === 'log' || !mayType ? <Say {...props} /> : <AskBox {...props} />;
 }
 
-/** A word to add, by a press or in one's own words; whoever wants to ask the store something else types it. */
+/** An input for a preset or custom message, with a collapsed input for other store commands. */
 function Say(props: { readonly title: string }) {
   const screen = useScreen();
   return (
@@ -65,7 +65,7 @@ function Say(props: { readonly title: string }) {
   );
 }
 
-/** The protocol's result: one history, or each node's own. */
+/** Renders the protocol's results in the selected form, such as the merged log or each node's own log. */
 export function Shown() {
   const screen = useScreen();
   const view = shownOf(useViews(), screen.record.value);
@@ -82,12 +82,12 @@ export function Shown() {
   }
 }
 
-/** The ways in which it can be shown now. */
+/** Returns the result tabs that are available for the current run. */
 function useViews(): readonly RecordView[] {
   const screen = useScreen();
   const { kind, store, app, nodes } = screen;
   if (kind !== 'log') return ['nodes'];
-  // Where more have lied than the protocol bears, there is no one history.
+  // There is no single merged log once Byzantine nodes have made the stores diverge.
   const isOne = firstApart(store.panels.value.stores, nodes.value) === null && violationOf(screen) === null;
   return recordViews.filter(
     (view) =>
@@ -95,7 +95,7 @@ function useViews(): readonly RecordView[] {
         history: isOne,
         nodes: true,
         said: store.panels.value.deliveries.size > 0,
-        // It shows the store as it is now.
+        // This tab shows the live store, so it is unavailable for an earlier time.
         together: app.status.value.takesPart && store.past.shown.value === null,
       })[view],
   );

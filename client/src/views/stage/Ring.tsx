@@ -28,14 +28,14 @@ import { usePassiveView } from './passive-view.js';
 type Props = {
   readonly members: readonly Member[];
   readonly ring: Places;
-  /** Those into which it is parted, each with its box; none for one ring. */
+  /** The network partitions and their boxes. Empty if the nodes form a single ring. */
   readonly islands?: readonly Island[];
   readonly boxes?: readonly Box[];
-  /** The canvas on which messages travel: above the links, and below the names. */
+  /** The canvas for the messages, which is layered above the links and below the nodes. */
   readonly children?: ComponentChildren;
 };
 
-/** The ring of nodes: links, discs, names, and between them what moves. */
+/** Draws the ring of nodes with their links, discs and labels. */
 export function Ring(props: Props) {
   const { members, ring, islands = [], boxes = [] } = props;
   return (
@@ -72,7 +72,7 @@ function Links(props: Props) {
         ),
       );
       const look = overlay === null ? '' : (overlay.get(linkKey(a.id, b.id)) ?? 'none');
-      // In a large overlay these are most.
+      // Skip pairs without an overlay link or fault, which are the majority in a large overlay.
       if (look === 'none' && marks.length === 0) return null;
       const isCut = (one: string, other: string): boolean =>
         faults.some(({ fault }) => fault.kind === 'cut' && concerns(fault, one, other));
@@ -87,7 +87,7 @@ function Links(props: Props) {
 }
 
 const linkFaults: readonly LinkFault[] = ['cut', 'delay', 'drop'];
-/** Where on the link a fault's mark stands, so that slow and lossy can be told at once. */
+/** The position of each fault's marker along a link, offset so that delay and drop markers do not overlap. */
 const markShares: { readonly [F in LinkFault]: number } = { cut: 0.5, delay: 0.42, drop: 0.58 };
 
 function Link(props: {
@@ -95,9 +95,12 @@ function Link(props: {
   readonly to: Point;
   readonly disc: number;
   readonly marks: readonly LinkFault[];
-  /** In an overlay: whether it carries payloads, word of them, or nothing. */
+  /**
+   * In a gossip overlay, whether the link carries payloads, announcements or nothing. Empty for other
+   * protocols.
+   */
   readonly look: OverlayLink | 'none' | '';
-  /** A cut stops only what goes from `from` to `to`. */
+  /** True if only the direction from `from` to `to` is cut. */
   readonly isOneWay: boolean;
   readonly path: LinkPath;
 }) {
@@ -141,7 +144,10 @@ function Link(props: {
   );
 }
 
-/** A mark at each node that the chosen one knows in reserve, on the side that looks to it: there is no link to draw. */
+/**
+ * Marks each node in the selected node's passive view with a dot that faces the selected node, because there
+ * is no link to draw.
+ */
 function PassiveView({ members, ring }: Props) {
   const chosen = useScreen().pressed.value;
   const passive = usePassiveView(members);
@@ -160,7 +166,10 @@ function PassiveView({ members, ring }: Props) {
   );
 }
 
-/** Names of more nodes would lie on each other: the chosen one alone has its own, and the table has all. */
+/**
+ * With more nodes than this, labels would overlap, so only the selected node is labelled. The table still
+ * lists all of them.
+ */
 const namedMax = 48;
 
 type DiscProps = Props & { readonly member: Member; readonly at: Place };
@@ -172,11 +181,11 @@ function Disc(props: DiscProps) {
   const flashed = screen.app.flashed.value;
   const isChosen = screen.pressed.value === member.id;
   const [does = '', ...more] = stateText(member).split(' · ');
-  // What the numbers in all discs mean is said once.
+  // Only the leader's label explains the epoch number that every disc shows.
   const reign = member.look === 'leader' ? [wordsOf(member.profile).mine.reign(member.number)] : [];
   const state = [does, ...reign, ...more].join(' · ');
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a button can't stand inside an SVG
+    // biome-ignore lint/a11y/useSemanticElements: an SVG cannot contain a button element
     <g
       class={`disc ${member.look} ${member.standing} ${isPending(member) ? 'pending' : ''} ${member.lie === null ? '' : 'lying'}`}
       transform={`translate(${at.x} ${at.y})`}
@@ -204,19 +213,22 @@ function Disc(props: DiscProps) {
   );
 }
 
-/** Whether its reign, which it asks for, has not begun. */
+/** Returns whether the node is still collecting votes for the epoch that it shows. */
 function isPending({ node }: Member): boolean {
   return node?.observation?.votesNeeded !== undefined;
 }
 
-/** A candidate's answers, each at the bearing of the peer that gave it; none is awaited from beyond a cut. */
+/**
+ * Draws a candidate's votes around its disc, each facing the peer that casts it. Peers in other partitions
+ * are omitted.
+ */
 function Votes(props: DiscProps) {
   const { member, members, ring, at, islands = [] } = props;
   const island = islands.find(({ nodes }) => nodes.includes(member.id));
   const votes = member.node?.observation?.votes;
   if (votes === undefined) return null;
   const radius = Math.max(4, ring.disc * 0.13);
-  // Further out they would lie on a name below.
+  // Keep the vote markers close to the disc if its label is below it, so that they do not cover the name.
   const reach = ring.disc * (at.label === 'below' ? 1 : 1.42);
   return (
     <>
@@ -246,10 +258,16 @@ type LabelProps = {
   readonly state: string;
 };
 
-/** Sizes of a name and of a state, in units of the text's size; on a wall nothing is smaller than that. */
+/**
+ * The font sizes of a node's name and state, in em. The projector view uses nothing smaller than the base
+ * size.
+ */
 const textEm = { near: { name: 0.95, state: 0.87 }, wall: { name: 1.08, state: 1 } };
 
-/** Name and state, as much of them as there is room for: below a disc, or beside it, where there is room for more lines. */
+/**
+ * Draws as much of a node's name and state as fits. A label beside the disc can have one more line than a
+ * label below it.
+ */
 function Label(props: LabelProps) {
   const { member, ring, at, state } = props;
   const { disc, isCrowded, fontPx } = ring;
@@ -257,7 +275,7 @@ function Label(props: LabelProps) {
   const [namePx, statePx] = [fontPx * em.name, fontPx * em.state];
   const isBeside = at.label === 'left' || at.label === 'right';
   const offset = labelOffset(disc);
-  // A liar's ring reaches further out.
+  // The ring around a Byzantine node needs extra space.
   const aside = member.lie === null ? 0 : disc * 0.12;
   const x = isBeside ? (offset + aside) * (at.label === 'left' ? -1 : 1) : 0;
   const room = isBeside ? at.room - aside : at.room;

@@ -5,7 +5,7 @@ import { LieMark } from '../parts/lie-marks.js';
 import { useScreen } from '../screen.js';
 import { reignVar } from '../theme.js';
 
-/** The head of a node's row among the records; pressed, the node is chosen. */
+/** The header cell of a node's row in a results table. Clicking it selects the node. */
 export function RowName(props: {
   readonly member: Member;
   readonly isLeader: boolean;

@@ -11,9 +11,12 @@ import { type Screen, useScreen } from '../screen.js';
 import { Evidence, liesOf } from './Evidence.js';
 import { behindMs, safetyShown } from './safety-shown.js';
 
-const glyphs = { holds: '✓', broken: '✗', untold: '…' } as const;
+const glyphs = { holds: '✓', broken: '✗', unchecked: '…' } as const;
 
-/** All of it in two or three words. `isAlarm`: a rule is broken, or somebody has proved to lie. */
+/**
+ * Summarises the status of all invariants in a few words. `isAlarm` is true if one is violated or there is
+ * evidence against a node.
+ */
 export function rulesInShort(
   screen: Screen,
   { rules, missing }: Judged,
@@ -28,7 +31,10 @@ export function rulesInShort(
   return { text: isWhole ? `✓ ${text.holdInShort(rules.length)}` : text.title, isAlarm: false };
 }
 
-/** Each rule that the nodes' reports can be held to: whether it holds, and if not, why, and where to look. */
+/**
+ * Lists the invariants that are checked against the nodes' reports, each with its status. A violation comes
+ * with an explanation and links to its events.
+ */
 export function Rules() {
   const screen = useScreen();
   const safety = safetyShown(screen);
@@ -44,7 +50,7 @@ export function Rules() {
         {rulesThat('broken').map((rule) => (
           <BrokenRule key={rule.rule} {...{ rule, safety, screen }} />
         ))}
-        {[...rulesThat('untold'), ...rulesThat('holds')].map((rule) => (
+        {[...rulesThat('unchecked'), ...rulesThat('holds')].map((rule) => (
           <li key={rule.rule}>
             <Verdict rule={rule} />
             <p class="soft">{text.sentenceOf(rule.rule, rule.sentence)}</p>
@@ -76,8 +82,8 @@ function Summary({ safety, screen }: { readonly safety: Judged; readonly screen:
   const tooMany = tooManyLie(safety, screen);
   const isAlone = leftOut.length > 0 && reporters < 2;
   const broken = rules.filter(({ verdict }) => verdict === 'broken').length;
-  const untold = rules.filter(({ verdict }) => verdict === 'untold').length;
-  const look = broken > 0 ? 'broken' : untold > 0 || missing > 0 ? 'untold' : 'holds';
+  const untold = rules.filter(({ verdict }) => verdict === 'unchecked').length;
+  const look = broken > 0 ? 'broken' : untold > 0 || missing > 0 ? 'unchecked' : 'holds';
   const words =
     broken > 0
       ? text.someBroken(broken, rules.length)
@@ -91,13 +97,13 @@ function Summary({ safety, screen }: { readonly safety: Judged; readonly screen:
   return (
     <span class={`verdict ${look}`}>
       <span aria-hidden="true">{glyphs[look]}</span> {words}
-      {/* What is broken says so itself. */}
+      {/* A violated invariant shows this warning in its own line. */}
       {broken === 0 && tooMany !== null && `. ${tooMany}`}
     </span>
   );
 }
 
-/** Warns that more nodes lie than the protocol bears, so that it may break or stop; null where it bears them. */
+/** Returns a warning if more nodes are proven Byzantine than the protocol tolerates, or null otherwise. */
 function tooManyLie({ leftOut, liarsTolerated: borne }: Judged, screen: Screen): string | null {
   const { voters, protocol } = screen.app.status.value;
   if (leftOut.length <= borne) return null;
@@ -129,14 +135,15 @@ function Verdict(props: { readonly rule: RuleVerdict; readonly children?: Compon
   );
 }
 
-/** The nodes that may have brought it about, as far as that is known. */
+/** Names the likely cause of a violation, such as the nodes that may be Byzantine. */
 function Because({ rule, safety, screen }: RuleProps) {
   const text = runStrings.value.safety;
   const tooMany = tooManyLie(safety, screen);
   if (tooMany !== null) return <>: {tooMany}</>;
   if (rule.kind === 'fresh-reads') return <>: {text.clocks}</>;
   const suspects = rule.unless.map((id) => isolated(screen.nameOf(id)));
-  // Where one liar is enough to mislead honest nodes, whose reports differ is no sign of who lied.
+  // If the protocol tolerates no Byzantine node, the nodes whose reports conflict may be victims and not the
+  // cause.
   const { liarsTolerated: borne } = safety;
   const { voters } = screen.app.status.value;
   const why = borne === 0 ? text.eitherWay(suspects) : text.unless(suspects, borne, voters.length);
@@ -165,19 +172,25 @@ function Reasons({ rule, screen }: { readonly rule: RuleVerdict; readonly screen
   );
 }
 
-/** Why a rule is broken, in one sentence; empty where it is not. */
+/**
+ * Explains in one sentence why an invariant is violated. Returns an empty string if there is nothing to
+ * explain.
+ */
 export function whyBroken(rule: RuleVerdict, safety: Judged, screen: Screen): string {
   const tooMany = tooManyLie(safety, screen);
   return tooMany === null ? describeBreak(rule, screen) : `${tooMany}.`;
 }
 
-/** Describes the first conflict among the reports about a rule. Returns an empty string if there is none. */
+/**
+ * Describes the first conflict among the reports about an invariant. Returns an empty string if there is
+ * none.
+ */
 export function describeBreak(rule: RuleVerdict, screen: Screen): string {
   const [found] = rule.breaks;
   return found === undefined ? '' : reasonOf(rule, found, screen);
 }
 
-/** Why, in a sentence with the names and numbers in it. */
+/** Describes one conflict between reports, with the names and numbers involved. */
 function reasonOf({ kind }: RuleVerdict, { subject, sides }: Break, screen: Screen): string {
   const { reasons } = runStrings.value.safety;
   const name = (id: string): string => isolated(screen.nameOf(id));
@@ -215,7 +228,10 @@ function reasonOf({ kind }: RuleVerdict, { subject, sides }: Break, screen: Scre
   }
 }
 
-/** Shows the event: “What just happened” tells it, the space-time diagram stands still around it, its node is chosen. */
+/**
+ * Jumps to a reported event: highlights it in the event log, centres the space-time diagram on it and selects
+ * its node.
+ */
 function jump(screen: Screen, event: Break['sides'][number]['event'], said: string): void {
   const { clock, run } = screen.store.panels.peek();
   if (run === null) return;

@@ -7,7 +7,7 @@ import { saveLines } from '../parts/save.js';
 import { useBriefly } from '../parts/useBriefly.js';
 import { type Screen, useScreen } from '../screen.js';
 
-/** Hands out what the Stage shows of a run, as a file. */
+/** Buttons that download the displayed run as a recording or as a ShiViz log. */
 export function SaveRun() {
   const screen = useScreen();
   const text = runStrings.value.recordings;
@@ -16,7 +16,7 @@ export function SaveRun() {
   const save = (ending: string, linesOf: (run: RecordedRun) => readonly string[]): void => {
     const run = recordedOf(screen);
     saveLines(`quorate-${run.protocol}.${ending}`, linesOf(run));
-    // At real time they are too many to be kept.
+    // Messages are not recorded at real-time speed, because there are too many.
     const hasMessages = run.heard.some(({ type }) => type === 'delivered');
     if (linesOf === toShiViz && !hasMessages) setSaid(text.noMessages);
   };
@@ -38,7 +38,7 @@ export function SaveRun() {
   );
 }
 
-/** What was heard of the run that is told, with what else has to be known of it elsewhere. */
+/** Builds a recording of the displayed run from its events and the metadata needed to view it elsewhere. */
 function recordedOf({ app, store, tabs, safety }: Screen): RecordedRun {
   if (app.recorded) return app.recorded;
   const { run, protocol, options, voters } = app.status.peek();

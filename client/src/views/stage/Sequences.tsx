@@ -15,13 +15,16 @@ import { reignVar } from '../theme.js';
 import { type ApartBy, ApartLine, batchesApart } from './Apart.js';
 import { RowName } from './RowName.js';
 
-/** Width of a column and of the names before them, in units of the text's size. */
+/** The width of one column and of the column of names, in em. */
 const columnEm = 3.9;
 const namesEm = 9;
-/** Rows lower than this have no room for a digest. */
+/** Rows shorter than this many em use the compact style. */
 const closeEm = 2.55;
 
-/** All nodes' sequence numbers below each other: how far each is, and how many agree to it. */
+/**
+ * Shows each PBFT replica's sequence numbers in its own row, with their phases and their prepare and commit
+ * counts.
+ */
 export function Sequences() {
   const screen = useScreen();
   const text = runStrings.value.sequences;
@@ -29,7 +32,7 @@ export function Sequences() {
   const { ref, size } = useSize<HTMLDivElement>();
   const members = useCluster();
   const leader = leaderOf(screen.store.panels.value);
-  // A node that is gone holds nobody's strip back.
+  // Ignore stopped nodes, so that their old watermarks do not hold back the displayed range.
   const slots = members.flatMap(({ node }) => (node?.lab === 'running' ? slotsOf(node.observation) : []));
   const columns = useColumns(size.width, slots, namesEm);
   const apart = batchesApart(columns, screen.store.panels.value.batches, members);
@@ -75,7 +78,7 @@ export function Sequences() {
   );
 }
 
-/** One node's own sequence numbers, for the phone. */
+/** Shows one replica's sequence numbers, for the phone screen. */
 export function OwnSequences(props: { readonly slots: SlotsShown }) {
   const { profile } = useScreen();
   const { ref, size } = useSize<HTMLDivElement>();
@@ -130,7 +133,10 @@ function SequenceLegend(props: { readonly quorum: number; readonly isTentative: 
   );
 }
 
-/** The nodes that can't go on, and why; else the first place where the sequence numbers differ. */
+/**
+ * Names the first replica that is blocked by a missing sequence number, or else reports where the batches
+ * first diverge.
+ */
 function Lacking(props: { readonly members: readonly Member[]; readonly otherwise: preact.JSX.Element }) {
   const { members, otherwise } = props;
   for (const { name, lacks } of members) {
@@ -144,7 +150,7 @@ function Lacking(props: { readonly members: readonly Member[]; readonly otherwis
   return <ApartLine members={members} of="batches" otherwise={otherwise} />;
 }
 
-/** The newest stable checkpoint of all, and up to where its window goes. */
+/** Shows the newest stable checkpoint among the replicas and its high watermark. */
 function Watermarks(props: { readonly slots: readonly SlotsShown[] }) {
   const newest = props.slots.toSorted((a, b) => b.low - a.low)[0];
   return (
@@ -211,7 +217,7 @@ function CellView(props: {
   readonly column: Column;
   readonly slots: SlotsShown;
   readonly profile: Profile;
-  /** Most nodes have another batch here. */
+  /** True if the majority of replicas have a different batch at this sequence number. */
   readonly isApart?: boolean;
 }) {
   const text = runStrings.value.sequences;
@@ -225,7 +231,8 @@ function CellView(props: {
   }
   const { index } = column;
   const cell = slotCellAt(slots, index);
-  // The low watermark stands behind its checkpoint, the high one behind the last that is taken.
+  // Draw the low watermark after its checkpoint, and the high watermark after the last acceptable sequence
+  // number.
   const mark =
     index === slots.low
       ? { class: 'low', title: text.checkpointHere(slots.low) }

@@ -17,7 +17,7 @@ import { drawLiars, liarStories } from './secret-liars.js';
 import { slowClock } from './slow-clock.js';
 import { splitVote } from './split-vote.js';
 
-/** Situations at the press of a button. */
+/** The buttons that start preset scenarios, such as crashing the leader or partitioning the network. */
 export function Setups() {
   const members = useCluster();
   return useScreen().kind === 'broadcast' ? (
@@ -37,23 +37,22 @@ function LeaderSetups(props: { readonly members: readonly Member[] }) {
   const noLeader = hostOnly ?? (leader === null ? words.noLeader : null);
   const noCut = noLeader ?? (voters.length < 3 ? text.tooFew : null);
   const { quorate } = screen.app;
-  /** Begins a story, which stops by itself where it raises a question. */
+  /** Starts a scenario, which pauses the run whenever one of its polls becomes applicable. */
   const tell = (story: 'crash' | 'minority', begin: () => Promise<unknown>): void => {
     tellStory(screen, story);
     screen.act(begin);
   };
   const crash = async (node: string): Promise<void> => {
     await quorate.crash(node);
-    // Nobody misses a primary as long as nobody asks for anything.
+    // PBFT backups suspect the primary only while a request is pending, so submit one.
     if (screen.bearsLiars) sayWords(screen, 1);
   };
   const cut = (apart: readonly string[]): void => {
     const rest = voters.filter((id) => !apart.includes(id));
-    // Not `set`: that would end the lies that somebody has set in secret.
     const { run } = screen;
     tell('minority', async () => {
       await quorate.faults.set(partition(apart, rest, screen.clients), run);
-      // A leader that reaches too few soon gives up: so both sides say their word before that.
+      // Pause, so that both sides can submit a command before the leader in the minority steps down.
       await quorate.pause(run, 'words');
     });
   };
@@ -61,7 +60,7 @@ function LeaderSetups(props: { readonly members: readonly Member[] }) {
   const others = voters.filter((id) => id !== leader);
   const leases = runStrings.value.leases;
   const hasLeases = props.members.some(({ node }) => node?.observation?.lease !== undefined);
-  // The leader keeps fewer than a majority: floor((n - 1) / 2) with itself.
+  // The leader's side is a minority of floor((n - 1) / 2) nodes, including the leader.
   const withLeader = leader === null ? [] : [leader, ...others.slice(0, Math.ceil(voters.length / 2) - 2)];
   return (
     <fieldset class="setups" aria-label={text.setUp}>
@@ -116,7 +115,7 @@ function LeaderSetups(props: { readonly members: readonly Member[] }) {
           ))}
         <IntroductionsButton />
       </Menu>
-      {/* It comes and goes: in the last place it moves nothing else. */}
+      {/* This button appears and disappears, so it comes last, where it moves no other button. */}
       <AskNext />
     </fieldset>
   );

@@ -14,7 +14,7 @@ import { palette } from '../theme.js';
 import { Jumped } from './Jumped.js';
 import { NotShown } from './NotShown.js';
 
-/** The space-time diagram: a column a node, time down to now. */
+/** The panel with the space-time diagram, which has one column per node and time running downwards. */
 export function SpaceTime() {
   const screen = useScreen();
   const text = runStrings.value;
@@ -30,7 +30,7 @@ export function SpaceTime() {
   const paint = (context: CanvasRenderingContext2D, frame: Frame): void => {
     const jump = screen.jumpedTo.peek();
     const spanMs = windowMs(frame.view.clock.pace, size.height / rootFontPx());
-    // The event in the middle, and what came of it below.
+    // After a jump, centre the diagram on the event, so that its consequences appear below it.
     const labMs = jump === null ? frame.labMs : Math.min(frame.labMs, jump.atMs + spanMs / 2);
     const drawn = paintTimeline(
       context,
@@ -81,7 +81,7 @@ export function SpaceTime() {
   );
 }
 
-/** A message in one line: kind, from whom to whom, and its fields. */
+/** Describes a message in one line: its kind, sender, receiver and fields. */
 function flightText(flight: Flight, nameOf: (id: string) => string, kinds: ProtocolWords['kinds']): string {
   const { info } = flight;
   const text = runStrings.peek();

@@ -10,7 +10,7 @@ import { PanelButtons } from './PanelButtons.js';
 import { Record } from './Record.js';
 import { Setups } from './Setups.js';
 
-/** The main screen: everything that all nodes tell. */
+/** The main screen, which shows either one run in detail or the overview of all groups. */
 export function Stage() {
   const screen = useScreen();
   return (
@@ -21,7 +21,7 @@ export function Stage() {
   );
 }
 
-/** One thought: what happened, who they are, and what came of it. All else waits behind a button. */
+/** Lays out one run: the headline, the cluster diagram and the results. Everything else is in side panels. */
 export function Laptop() {
   const { half, app } = useScreen();
   const text = runStrings.value;

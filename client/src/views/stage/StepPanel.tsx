@@ -1,7 +1,7 @@
 import { runStrings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 
-/** While the lab is paused: that one thing at a time can be let happen. */
+/** While the run is paused, explains that messages and timers can be triggered one at a time. */
 export function StepPanel() {
   const screen = useScreen();
   const text = runStrings.value.step;

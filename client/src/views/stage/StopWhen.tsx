@@ -5,14 +5,17 @@ import { wordsOf } from '../parts/protocol-words.js';
 import { type Screen, useScreen } from '../screen.js';
 
 const atBreak = 'break';
-/** Who decides on one value needs no leader, and who broadcasts no vote. */
+/**
+ * The milestones at which each kind of protocol can pause. Single-decree Paxos has no leader, and broadcast
+ * has no votes either.
+ */
 const milestonesOf: { readonly [Kind in ProtocolKind]: readonly Milestone[] } = {
   log: milestones,
   decision: ['vote', 'commit'],
   broadcast: [],
 };
 
-/** Has the lab go on, and stop by itself where there is something to talk about. */
+/** A drop-down that resumes the run until a chosen milestone, such as a vote or a commit. */
 export function StopWhen() {
   const screen = useScreen();
   const text = runStrings.value.step;
@@ -54,7 +57,7 @@ export function StopWhen() {
   );
 }
 
-/** What has happened at a milestone, in the words of the protocol: `a candidate gets a vote`. */
+/** Describes a milestone in the protocol's own terms, such as `a candidate gets a vote`. */
 export function milestoneText(screen: Screen, milestone: Milestone): string {
   const text = runStrings.value.step;
   if (milestone === 'vote') return wordsOf(screen.profile).atVote;

@@ -10,14 +10,20 @@ import { useWords } from '../parts/protocol-words.js';
 import { useTick } from '../parts/useTick.js';
 import { useScreen } from '../screen.js';
 
-/** Digits of a digest, as many as the sequence numbers show. */
+/** The number of digest digits to show, matching the sequence number panel. */
 const digitsShown = 4;
-/** Messages that a list has room for; it keeps the room, or all below would jump with every heartbeat. */
+/**
+ * The number of queued messages to list. The list always reserves this height, so that the content below does
+ * not jump with every heartbeat.
+ */
 const messagesShown = 3;
-/** While the lab is paused the list scrolls: each of them can be chosen. */
+/**
+ * The number of queued messages to list while the run is paused, when the list scrolls and each message can
+ * be chosen.
+ */
 const messagesShownPaused = 40;
 
-/** A node's timers and waiting messages, in a part of their own. */
+/** A titled section with a node's timers and queued messages. */
 export function Waits(props: { readonly node: string; readonly name: string }) {
   const screen = useScreen();
   const text = runStrings.value.inspector;
@@ -33,7 +39,7 @@ export function Waits(props: { readonly node: string; readonly name: string }) {
   );
 }
 
-/** A node's timers, and the messages in its inbox, the next one first. As high with them as without. */
+/** Lists a node's timers and its queued messages in order of delivery, at a fixed height. */
 export function WaitsList(props: { readonly node: string }) {
   const screen = useScreen();
   const view = screen.store.panels.value;
@@ -67,7 +73,7 @@ function Waiting(props: { readonly flight: Flight; readonly isFirst: boolean }) 
       does={runStrings.value.step.deliver(kind)}
       off={props.isFirst ? null : runStrings.value.errors['not-first']}
       next={{ node: to, deliver: id, kind: info.kind }}
-      // Among many who look on, one message more or less is no story.
+      // Dropping a single message is offered only in the playground, because a class would hardly notice it.
       otherwise={
         screen.app.lab?.exercise === null
           ? { does: runStrings.value.step.lose(kind), next: { node: to, lose: id, kind: info.kind } }
@@ -81,7 +87,9 @@ function Waiting(props: { readonly flight: Flight; readonly isFirst: boolean }) 
   );
 }
 
-/** Something that waits; while the lab is paused a click on it lets it happen. */
+/**
+ * A pending message or timer. While the run is paused, clicking it delivers the message or fires the timer.
+ */
 function StepItem(props: {
   readonly title: string;
   readonly does: string;
@@ -131,10 +139,10 @@ function StepItem(props: {
   );
 }
 
-/** The load of a message; votes and answers carry no entries, and none without them is a heartbeat. */
+/** Describes a message's payload. Returns an empty string for votes and responses, which carry no entries. */
 function carriesText(info: MessageInfo): string {
   const { sequence, digest } = info.summary;
-  // Its statement on each place: who says one thing here and another there can be seen by that.
+  // Show the sequence number and digest, so that users can spot a sender that equivocates.
   if (typeof sequence === 'number' && typeof digest === 'string')
     return `${num(sequence)}: ${digest.slice(0, digitsShown)}`;
   return info.kind === 'AppendEntries' || info.entries > 0
@@ -142,14 +150,14 @@ function carriesText(info: MessageInfo): string {
     : '';
 }
 
-/** A node's timers and what is left of them. */
+/** Lists a node's timers with their remaining time. */
 function Timers(props: { readonly node: string }) {
   const screen = useScreen();
   useTick(200);
   const text = runStrings.value;
   const timers = Object.entries(screen.store.panels.value.nodes.get(props.node)?.timers ?? {});
   const nowMs = screen.store.labNowMs();
-  // As long as a person waits for it.
+  // Show durations in real time, as the user experiences them.
   const { pace } = screen.store.panels.value.clock;
   return (
     <>

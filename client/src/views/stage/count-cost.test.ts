@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import type { QuorateApi } from '../../api/types.js';
 import { countCost } from './count-cost.js';
 
-test('where others write to the log meanwhile, no cost is told: their writes would be counted, too', async () => {
+test('abandons the cost measurement if other clients write to the log in the meantime', async () => {
   let index = 0;
   const quorate = {
     status: () => ({ run: 'run', pace: 1, traced: 0 }),
     submit: async () => {
-      // Every other entry is somebody else's.
+      // Every second entry belongs to another client.
       index += 2;
       return { ok: true, op: 'put', path: '/cost', version: 1, index };
     },

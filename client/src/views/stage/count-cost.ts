@@ -2,28 +2,31 @@ import type { QuorateApi } from '../../api/types.js';
 import { type Cost, costOf } from '../model/costs.js';
 
 export const countedCommands = 10;
-/** Between two of them, so that each has the cluster for itself. Lab ms. */
+/** The pause between two measured commands, in cluster ms, so that they do not overlap. */
 const restMs = 20;
-/** Until all nodes have told what they did. Real ms. */
+/** How long to wait for all nodes' traces to arrive, in real-time ms. */
 const toldMs = 1_500;
 
-/** Why there are no figures: the nodes did not tell all, or the log has others' entries in between. */
+/** Why a cost measurement failed: the traces were `incomplete`, or other clients' entries `disturbed` it. */
 export type Uncounted = 'incomplete' | 'disturbed';
 
-/** Gives the run commands, one after the other, and reads from what the nodes tell what one cost. `isElsewhere`: another node leads. */
+/**
+ * Submits several commands one after another and computes the cost of one from the nodes' traces.
+ * `isViaFollower` means that another node is the leader.
+ */
 export async function countCost(
   quorate: QuorateApi,
   isElsewhere: boolean,
   onDone: (count: number) => void,
 ): Promise<Cost | Uncounted> {
   const { run, pace } = quorate.status();
-  /** Answers with its place in the log. */
+  /** Submits one command and resolves to its log index. */
   const put = async (): Promise<number> => {
     const result = await quorate.submit({ op: 'put', path: '/cost', value: 'one' });
     await passed(restMs / pace);
     return 'index' in result ? result.index : 0;
   };
-  // The first one may open a session.
+  // Do not measure the first command, because it may open a session.
   const before = await put();
   const { traced } = quorate.status();
   for (let count = 1; count <= countedCommands; count += 1) {

@@ -2,19 +2,21 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { QuorateError } from '../../api/error.js';
 import type { QuorateApi } from '../../api/types.js';
 
-/** So often it is looked whether the message has come anywhere, and at most so many times. Real ms. */
+/**
+ * The interval in real-time ms at which the trace is polled for an event, and the maximum number of polls.
+ */
 const lookEveryMs = 100;
 const looksMax = 600;
 
 /**
- * This tab's node broadcasts `said`, and crashes when only the first half of the others has got it: the links to the rest
- * are cut meanwhile. Rejects as the calls do; the cuts are taken back in any case.
+ * Broadcasts `message` from this tab's node with the links to half of the other nodes cut, and crashes the
+ * node once another has delivered it. Rejects if an API call fails. The cuts are always removed afterwards.
  */
 export async function halfWay(quorate: QuorateApi, others: readonly string[], said: string): Promise<void> {
   const self = quorate.nodeId();
   const { traced, run } = quorate.status();
   try {
-    // Nothing comes to anything in a lab that stands still.
+    // Resume first, because no message is delivered while the run is paused.
     await quorate.resume(run ?? undefined);
     await cutFrom(quorate, others.slice(Math.ceil(others.length / 2)));
     await quorate.broadcast(said);
@@ -30,12 +32,13 @@ export async function halfWay(quorate: QuorateApi, others: readonly string[], sa
   }
 }
 
-/** At this pace there is time to crash a node before the next message reaches it. */
+/** A speed that leaves time to crash a node before its next message arrives. */
 const slowPace = 1 / 20;
 
 /**
- * Under Paxos this tab's node proposes `value`, and crashes when a single other voter has accepted it. Those who had promised crash, too, so that just
- * as many are left as it takes: an odd number of voters, five at least, can spare them.
+ * Proposes `value` in Paxos from this tab's node, and crashes the node once exactly one other voter has
+ * accepted it. The other nodes that promised crash too, which leaves a bare quorum. Requires an odd number of
+ * voters, at least five.
  */
 export async function proposeHalfWay(
   quorate: QuorateApi,
@@ -50,7 +53,7 @@ export async function proposeHalfWay(
     await quorate.resume(run ?? undefined);
     if (pace > slowPace) await quorate.pace.set(slowPace, run ?? undefined);
     await cutFrom(quorate, others.slice(promising));
-    // It is never answered: its node crashes.
+    // The proposal never completes, because this node crashes.
     quorate.propose(value).catch(() => undefined);
     if (!(await happens(quorate, run, traced, (event) => hasNoted(event, self, 'value-free')))) return;
     for (const node of spared) await quorate.crash(node);
@@ -62,7 +65,10 @@ export async function proposeHalfWay(
   }
 }
 
-/** Cuts this tab's links to these, all at once: it is one moment of the story. Other faults end. */
+/**
+ * Cuts the links from this tab to the given nodes in one step, so that it is a single timeline event.
+ * Replaces all other faults.
+ */
 async function cutFrom(quorate: QuorateApi, others: readonly string[]): Promise<void> {
   const from = quorate.nodeId();
   const cuts = others.map((to) => ({ kind: 'cut' as const, from, to }));
@@ -89,5 +95,5 @@ async function happens(
     if (quorate.trace(since).some(isIt)) return true;
     await new Promise((resolve) => setTimeout(resolve, lookEveryMs));
   }
-  throw new QuorateError('timeout', 'It did not come to that in time. Press "Repair all", and try again.');
+  throw new QuorateError('timeout', 'The scenario timed out. Clear all faults and try again.');
 }

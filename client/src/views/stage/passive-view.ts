@@ -3,7 +3,10 @@ import type { Member } from '../members.js';
 import { passiveViewOf } from '../model/overlay.js';
 import { useScreen } from '../screen.js';
 
-/** The passive view of the node that is chosen, with its name; null where none is chosen, or it knows nobody in reserve. */
+/**
+ * Returns the name and passive view of the inspected node, or null if no node is inspected or its passive
+ * view is empty.
+ */
 export function usePassiveView(
   members: readonly Member[],
 ): { readonly name: string; readonly nodes: ReadonlySet<NodeId> } | null {

@@ -2,7 +2,7 @@ import type { Safety } from '../../api/types.js';
 import { safetyBy } from '../model/safety-by.js';
 import type { Screen } from '../screen.js';
 
-/** What is said of the rules, as it was at the moment that is shown. */
+/** Returns the status of the invariants as of the displayed time. */
 export function safetyShown(screen: Screen): Safety | null {
   const safety = screen.safety.value;
   const past = screen.store.past.shown.value;
@@ -10,7 +10,10 @@ export function safetyShown(screen: Screen): Safety | null {
   return safetyBy(safety, past.view.clock, past.localMs - behindMs(screen));
 }
 
-/** Of a class of one's own, `quorate` tells when things happened by the class's clock. */
+/**
+ * Returns how far the playground's clock, which timestamps the results of `quorate`, is behind the page's
+ * clock. Returns 0 elsewhere.
+ */
 export function behindMs({ app: { lab } }: Screen): number {
   return lab?.exercise === null ? lab.behindMs() : 0;
 }

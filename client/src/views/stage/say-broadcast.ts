@@ -3,10 +3,13 @@ import { isolated, runStrings } from '../../strings/index.js';
 import { quote } from '../cover/written.js';
 import type { Screen } from '../screen.js';
 
-/** Delay after the sender's crash before the headline explains what follows, in ms. A demonstration pauses for its question within this time. */
+/**
+ * Delay after the sender's crash before the headline explains what follows, in ms. A scenario pauses for its
+ * poll within this time.
+ */
 const explanationDelayMs = 3_000;
 
-/** What to say of a broadcast now, and why it is so. */
+/** Returns the current headline of a broadcast run and its explanation. */
 export function sayBroadcast(screen: Screen): { readonly text: string; readonly why: string } {
   const { store } = screen;
   const { broadcastStory: text, story } = runStrings.value;

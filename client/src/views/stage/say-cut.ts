@@ -3,7 +3,10 @@ import { isolated, runStrings } from '../../strings/index.js';
 import { quorumOf } from '../quorum.js';
 import type { Screen } from '../screen.js';
 
-/** What cuts have made of the voters, and for whom nothing gets through. Once all are connected, how they are says more: null. */
+/**
+ * Returns a headline that describes how the cut links divide the voters, with its explanation. Returns null
+ * if no link is cut.
+ */
 export function sayCut(
   screen: Screen,
   links: CutLinks,
@@ -30,7 +33,7 @@ export function sayCut(
   }
 }
 
-/** The same in two or three words. */
+/** Returns a label of two or three words for a set of cut links. */
 export function cutText(screen: Screen, links: CutLinks): string {
   const text = runStrings.value.story.moments;
   const parting = partingOf(links, quorumOf(screen).voters);

@@ -4,7 +4,7 @@ import { quote } from '../cover/written.js';
 import { quorumOf } from '../quorum.js';
 import type { Screen } from '../screen.js';
 
-/** What to say of single-decree Paxos now, and why it is so. */
+/** Returns the current headline of a single-decree Paxos run and its explanation. */
 export function sayDecision(screen: Screen): { readonly text: string; readonly why: string } {
   const { store } = screen;
   const { decisionStory: text, story } = runStrings.value;

@@ -5,7 +5,7 @@ import type { Screen } from '../screen.js';
 import { sayCut } from './say-cut.js';
 import { sayTwoStories } from './say-two-stories.js';
 
-/** A moment in one sentence, as the headline said it then. */
+/** Describes a timeline event in one sentence, in the same words as its headline. */
 export function sayMoment(screen: Screen, moment: Moment): string {
   const { story: text, decisionStory, broadcastStory } = runStrings.value;
   const name = (node: string): string => isolated(screen.nameOf(node));

@@ -6,13 +6,14 @@ import { comesTo } from '../ask/stops.js';
 import { quorumOf } from '../quorum.js';
 import type { Screen } from '../screen.js';
 
-/** Stories of secret liars, by the names of their buttons. */
+/** The scenarios with secret Byzantine nodes. Each name is also the key of its button's label. */
 export const liarStories = ['liar', 'silent', 'conspiracy'] as const;
 export type LiarStory = (typeof liarStories)[number];
 
 /**
- * Has nodes lie, and tells it to them alone: those of an earlier story tell the truth again. Only who orders the requests can tell them in two orders, so
- * the leader does that; all others are drawn by lot, and never this tab's own.
+ * Secretly makes nodes Byzantine for a scenario, after restoring those of the previous one. Equivocation
+ * needs the leader, because only it orders requests. Other nodes are chosen at random and never include this
+ * tab's own.
  */
 export async function drawLiars(screen: Screen, story: LiarStory, leader: string): Promise<void> {
   const { lies } = screen.app.quorate;
@@ -26,7 +27,8 @@ export async function drawLiars(screen: Screen, story: LiarStory, leader: string
   switch (story) {
     case 'liar': {
       await lie([leader], 'equivocating');
-      // What one tab says at once is one request, and has no other order: its second word waits for the first.
+      // Commands that one tab submits together form one request and cannot be reordered, so wait for the
+      // first to commit before submitting the second.
       const { decided } = screen.store.now.value.story;
       sayWords(screen, 1);
       await comesTo(screen, (scene) => scene.story.decided !== decided);

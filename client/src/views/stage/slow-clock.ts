@@ -6,8 +6,8 @@ import { beyondLease } from '../model/node-faults.js';
 import type { Screen } from '../screen.js';
 
 /**
- * The leader believes in its lease long after those who granted it have helped another, and hears nothing of that one: meanwhile a word is changed that
- * it knows. Who writes has a vote, and is on the side that decides.
+ * Sets up a stale read. It slows the leader's clock and partitions it, so that its lease outlasts the
+ * election of a new leader. A voter in the majority then overwrites a value that the old leader holds.
  */
 export async function slowClock(screen: Screen, leader: string, others: readonly string[]): Promise<void> {
   const { quorate } = screen.app;
@@ -17,7 +17,7 @@ export async function slowClock(screen: Screen, leader: string, others: readonly
   if (writer === undefined) return;
   const write = (value: string): Promise<void> =>
     quorate.submitAt(writer, { op: 'put', path: `/${lunch}`, value }, run);
-  // Nothing is written in a lab that stands still.
+  // Resume first, because no write commits while the run is paused.
   await quorate.resume(run);
   await write(before);
   const slow = beyondLease(leader, screen.app.status.value.pace);

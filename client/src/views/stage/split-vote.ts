@@ -4,12 +4,16 @@ import { comesTo, tellStory } from '../ask/stops.js';
 import { bothWays } from '../model/node-faults.js';
 import type { Screen } from '../screen.js';
 
-/** On a busy machine somebody may have asked for votes before all stand still: then the next leader crashes. */
+/**
+ * On a busy machine a node may become a candidate before the run pauses. The scenario then retries with the
+ * next leader, up to this many times.
+ */
 const triesMax = 5;
 
 /**
- * Crashes the leader, and has two ask for the votes of one term: the second in line loses its patience with the first, since its clock is set ahead by
- * what it would wait longer, and what they tell each other is slow, or one would vote for the other.
+ * Causes a split vote. It crashes the leader and advances the clock of the follower with the second-shortest
+ * election timeout, so that two followers time out together. It also delays the link between them, so that
+ * neither votes for the other.
  */
 export async function splitVote(screen: Screen): Promise<void> {
   const { quorate } = screen.app;
@@ -19,7 +23,7 @@ export async function splitVote(screen: Screen): Promise<void> {
     const [leader] = leadersOf(sceneOf(screen).story);
     if (leader === undefined) return;
     await quorate.crash(leader);
-    // Its last heartbeats still give patience to the others.
+    // Wait for the leader's last heartbeats, which reset the followers' election timeouts.
     await comesTo(screen, ({ story, underWay }) => {
       const [next] = leadersOf(story);
       return next === undefined ? !underWay.has(leader) : next !== leader;

@@ -5,10 +5,15 @@ import { liesOf, sayLies } from './Evidence.js';
 import { whyBroken } from './Safety.js';
 import { sayTwoStories } from './say-two-stories.js';
 
-/** For so long it comes before all other news: ms. Its button says so as long as it is so. */
+/**
+ * How long an alarm takes priority in the headline, in ms. The invariants button keeps showing it afterwards.
+ */
 const alarmMs = 20_000;
 
-/** That a rule is broken, or that somebody has proved to lie, as the headline says it while that is news. */
+/**
+ * Returns a headline for a recently violated invariant or for new evidence against a node, or null if there
+ * is neither.
+ */
 export function useAlarm(): { readonly text: string; readonly why: string } | null {
   const screen = useScreen();
   const safety = screen.safety.value;

@@ -2,10 +2,13 @@ import { useEffect, useReducer, useRef } from 'preact/hooks';
 import type { Place } from '../model/geometry.js';
 import { reducedMotion } from '../parts/motion.js';
 
-/** Long enough to see who goes where: ms. */
+/** The duration of the animation in ms, long enough to follow each node. */
 const glideMs = 700;
 
-/** Places on their way to new ones, each time `key` is another; at once where somebody wants no motion. */
+/**
+ * Animates the nodes from their previous positions to `places` whenever `key` changes. With reduced motion
+ * they move at once.
+ */
 export function useGlide(places: readonly Place[], key: string): readonly Place[] {
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const glide = useRef({ key, from: places, begunMs: -glideMs });
@@ -25,7 +28,7 @@ export function useGlide(places: readonly Place[], key: string): readonly Place[
 }
 
 function between(from: Place, to: Place, share: number): Place {
-  // Slow at both ends.
+  // Smoothstep easing.
   const way = share * share * (3 - 2 * share);
   return { ...to, x: from.x + (to.x - from.x) * way, y: from.y + (to.y - from.y) * way };
 }

@@ -5,7 +5,7 @@ import { isUp } from '../model/looks.js';
 import { quorumOf } from '../quorum.js';
 import { useScreen } from '../screen.js';
 
-/** The islands into which cuts part those of the ring; none where they don't. */
+/** Returns the network partitions among the given nodes, or an empty list if they are all connected. */
 export function useIslands(members: readonly Member[]): readonly Island[] {
   const screen = useScreen();
   const faults = screen.faults.value;
@@ -24,10 +24,13 @@ export function useIslands(members: readonly Member[]): readonly Island[] {
   }, [faults, nodes.join(), clients.join(), [...up].join(), quorum.voters.join(), quorum.needed]);
 }
 
-/** A hand that has moved so long ago presses nothing any more. */
+/** How long after its last movement the pointer counts as idle, in ms. */
 const handMs = 1_000;
 
-/** What is to be drawn, but for as long as a pointer moves on it: nothing goes away under a hand. */
+/**
+ * Returns `next`, but holds the previous value while the pointer is moving, so that a target does not move
+ * away before it is clicked. Call `moved` on each pointer movement.
+ */
 export function useSteady<T>(next: T): { readonly steady: T; readonly moved: () => void } {
   const [isNear, setNear] = useState(false);
   const drawn = useRef(next);

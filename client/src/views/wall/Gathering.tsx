@@ -4,7 +4,7 @@ import { Qr } from '../parts/Qr.js';
 import { tabName } from '../parts/tab-words.js';
 import { useScreen } from '../screen.js';
 
-/** The wall while nothing runs: how to come in, and who is here; in groups, which one each is in. */
+/** The projector view of the lobby, which shows how to join and lists the participants with their groups. */
 export function Gathering() {
   const screen = useScreen();
   const text = strings.value;

@@ -3,25 +3,28 @@ import { useEffect } from 'preact/hooks';
 import { timeOf } from '../../story/index.js';
 import { type Screen, useScreen } from '../screen.js';
 
-/** Has this wall follow what is looked back at elsewhere, as long as it is one. */
+/** Makes this page follow the host's replays for as long as it is a projector view. Renders nothing. */
 export function Replays() {
   const screen = useScreen();
   useEffect(() => followReplays(screen), [screen]);
   return null;
 }
 
-/** Has this wall show what host or co-host looks back at on another tab. Answers with a function that ends it. */
+/**
+ * Makes this projector view show the earlier time that the host or a co-host is viewing in another tab.
+ * Returns a function that stops following.
+ */
 export function followReplays(screen: Screen): () => void {
   const { store, app, self } = screen;
   const replayed = computed(() => {
     const told = app.room.value?.replayed ?? null;
     if (told === null || told.by === self?.id) return null;
     const view = store.now.value;
-    // A wall that was opened a moment ago hears first what there is to show.
+    // A newly opened projector view must first receive the timeline event that is to be shown.
     const last = view.run === told.run ? view.story.moments[Math.floor(told.to)] : undefined;
     return last === undefined ? null : { ...told, lastAtMs: last.atMs };
   });
-  // It hears that node by node: a moment may still come in before the one that a place is counted to.
+  // Traces arrive node by node, so an earlier event may still be inserted and shift the timeline positions.
   const serial = computed(() => replayed.value && `${replayed.value.serial} ${replayed.value.lastAtMs}`);
   let shows = false;
   return effect(() => {

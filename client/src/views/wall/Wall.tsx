@@ -8,7 +8,10 @@ import { PaceMark } from '../stage/PaceMark.js';
 import { Shown } from '../stage/Record.js';
 import { Gathering } from './Gathering.js';
 
-/** What the last row reads while something runs: one sentence, who the nodes are, and what came of it. Nothing here can be pressed. */
+/**
+ * The projector view of a run: the headline, the cluster diagram and the results in large type, with no
+ * controls.
+ */
 export function Wall() {
   const screen = useScreen();
   const invite = useInvite();
@@ -29,7 +32,7 @@ export function Wall() {
           </div>
         </>
       )}
-      {/* For who comes late. */}
+      {/* The join address, for students who arrive late. */}
       <footer class="wall-foot">
         <p>
           {invite.address} <strong>{spoken(invite.code)}</strong>

@@ -1,7 +1,9 @@
 import { placeOf, type Replay } from '../../story/index.js';
 import type { Screen } from '../screen.js';
 
-/** Shows on every wall, too, what goes by again on this screen; null: what is now. */
+/**
+ * Makes every projector view show the same replay as this screen. Pass null to return them to the live view.
+ */
 export function showOnWalls({ run, store, app, mayManage }: Screen, replay: Replay | null): void {
   if (!mayManage) return;
   if (replay === null || run === undefined) return app.replay(null);

@@ -29,7 +29,7 @@ function started(...linked: readonly string[]): Server {
   return server;
 }
 
-/** Links that are asked for and let go, as `+node` and `-node`. */
+/** Lists the link requests and releases among the effects, as `+node` and `-node`. */
 function wishes(effects: readonly Effect<unknown>[]): string[] {
   return effects.flatMap((effect) => {
     if (effect.type === 'connect') return [`+${effect.peer}`];
@@ -38,14 +38,14 @@ function wishes(effects: readonly Effect<unknown>[]): string[] {
 }
 
 describe('a voter', () => {
-  test('names to a sender without a vote all others whom it reaches', () => {
+  test('lists its other connected peers when it acknowledges a non-voter’s broadcast', () => {
     const a = started('b', 'guest', 'other', 'gone');
     a.step({ type: 'peerDown', peer: 'gone' });
     expect(sent(a.deliver('guest', broadcast))).toEqual([['guest', acknowledge(1, ['b', 'other'])]]);
     expect(sent(a.deliver('b', broadcast))).toEqual([['b', acknowledge(1)]]);
   });
 
-  test('that reaches nobody else names nobody, and who has no vote names nobody ever', () => {
+  test('omits the peer list if it has no other peers, and a non-voter never sends one', () => {
     expect(sent(started('guest').deliver('guest', broadcast))).toEqual([['guest', acknowledge(1)]]);
     const guest: Server = new Solo(bestEffortServer, { options: parseOptions({}), voters: ['b', 'c'] });
     guest.start('b', 'other');
@@ -54,7 +54,7 @@ describe('a voter', () => {
 });
 
 describe('a sender', () => {
-  test('owes those whom a voter names what is open there, and all that follows; itself and whom it knows it leaves out', () => {
+  test('queues the acknowledged message and all later ones for unknown nodes that a voter lists', () => {
     const a = started('b');
     for (const text of ['1', '2', '3']) a.propose(1, text);
     const effects = a.deliver('b', acknowledge(2, ['a', 'b', 'c', 'new']));
@@ -65,7 +65,7 @@ describe('a sender', () => {
     ]);
   });
 
-  test('seeks 64 links at a time, and lets one go that has all as soon as another is wanted', () => {
+  test('requests at most 64 links at a time, and releases a finished one when another is needed', () => {
     const a = started('b');
     a.propose(1, 'x');
     const named = names(66);
@@ -77,7 +77,7 @@ describe('a sender', () => {
     a.step({ type: 'peerUp', peer: 'n6' });
     expect(wishes(a.deliver('n6', acknowledge(1)))).toEqual(['-n6', '+n65']);
     a.step({ type: 'peerUp', peer: 'n7' });
-    // Nobody waits: the link is kept for the next broadcast.
+    // No node is waiting for a slot, so the link stays open for the next broadcast.
     expect(wishes(a.deliver('n7', acknowledge(1)))).toEqual([]);
   });
 
@@ -107,7 +107,7 @@ describe('a sender', () => {
     expect(wishes(a.deliver('b', acknowledge(2, ['new'])))).toEqual([]);
   });
 
-  test('forgets an unreachable node to make room for a newly named one', () => {
+  test('evicts an unreachable node to make space for a newly listed one', () => {
     const a = started('b');
     a.propose(1, 'x');
     a.deliver('b', acknowledge(1, names(254)));
@@ -117,7 +117,7 @@ describe('a sender', () => {
     expect(Object.keys(a.state.peers)).toHaveLength(256);
   });
 
-  test('lets the links go a minute after the last broadcast, but for those that something is still to go over', () => {
+  test('releases links a minute after the last broadcast unless they have pending messages', () => {
     const a = started('b');
     a.propose(1, 'x');
     const effects = a.deliver('b', acknowledge(1, ['m', 'n']));
@@ -132,7 +132,7 @@ describe('a sender', () => {
     expect(a.fire('let-go', 60_000)).toEqual([{ type: 'disconnect', peer: 'n' }]);
   });
 
-  test('asks again for a link that has ended before all was said', () => {
+  test('requests a link again if it closes while messages are pending', () => {
     const a = started('b');
     a.step({ type: 'peerUp', peer: 'guest' });
     a.propose(1, 'x');
@@ -145,7 +145,7 @@ describe('a sender', () => {
   });
 });
 
-test('of more nodes than are remembered those make room that are down, voters last', () => {
+test('evicts disconnected peers first when the peer table is full, non-voters before voters', () => {
   const a = started('b');
   const guests = Array.from({ length: 254 }, (_, i) => `n${i}`);
   for (const peer of guests) a.step({ type: 'peerUp', peer });

@@ -4,18 +4,25 @@ import { createPeer, type Pending } from './state.js';
 import type { Step } from './step.js';
 
 /**
- * The nodes that are there to hear a broadcast. In a large room not everybody is linked to everybody, but all are linked to the voters.
- * Voters tell a sender whom they reach, and it asks for the links that it lacks.
+ * Tracks the receivers of a broadcast. In a large room, nodes are not all linked to each other, but every
+ * node is linked to the voters. Voters list their peers for a sender, which then requests the links that it
+ * lacks.
  */
 
 export const letGoTimer = 'let-go';
-/** Links to nodes without a vote are kept for so long after the last broadcast: the next one may follow. Lab ms. */
+/** How long links to non-voters stay open after the last broadcast, in milliseconds of cluster time. */
 const linksKeptMs = 60_000;
 
-/** Links that are sought at a time: each costs the tab a connection, and the node that was named may be gone. */
+/**
+ * Maximum number of links requested at a time. Each costs the tab a connection, and the node may already have
+ * left.
+ */
 const soughtMax = 64;
 
-/** The nodes that a voter names to a sender without a vote, which may not know them; no field where there are none. */
+/**
+ * Returns the `reaches` field of a voter's acknowledgement to a non-voter: the voter's other connected peers.
+ * The field is omitted if there are none.
+ */
 export function reached({ state }: Step, sender: NodeId): { readonly reaches?: readonly NodeId[] } {
   const { self, voters, peers } = state;
   if (!voters.includes(self) || voters.includes(sender)) return {};
@@ -23,7 +30,10 @@ export function reached({ state }: Step, sender: NodeId): { readonly reaches?: r
   return reaches.length === 0 ? {} : { reaches };
 }
 
-/** Nodes that were unknown are owed the message that was just acknowledged, and all later ones. */
+/**
+ * Adds the nodes that a voter has listed. Each new node is queued the message that was just acknowledged and
+ * all later ones.
+ */
 export function meet(step: Step, nodes: readonly NodeId[], owed: readonly Pending[]): void {
   const { self, peers } = step.state;
   for (const node of nodes) {
@@ -41,8 +51,9 @@ export function meet(step: Step, nodes: readonly NodeId[], owed: readonly Pendin
 }
 
 /**
- * Requests links to the nodes that have pending messages, `soughtMax` at a time. A waiting node takes the slot of an unreachable node, or
- * else of one that has acknowledged everything. Links to voters are requested at start-up.
+ * Requests links to the nodes that have pending messages, `maxRequestedLinks` at a time. A waiting node takes
+ * the slot of an unreachable node, or else of one that has acknowledged everything. Links to voters are
+ * requested at start-up.
  */
 export function seekLinks(step: Step): void {
   const { state, effects } = step;
@@ -75,7 +86,7 @@ export function onLinkFailed(step: Step, node: NodeId): void {
   seekLinks(step);
 }
 
-/** Lets go the links over which nothing is to go. */
+/** Closes the requested links that have no pending messages. */
 export function letLinksGo(step: Step): void {
   const { state, effects } = step;
   for (const [node, peer] of Object.entries(state.peers)) {
@@ -86,7 +97,7 @@ export function letLinksGo(step: Step): void {
   seekLinks(step);
 }
 
-/** Forgets a node to make room for one more: one without a link, if there is one, and a voter last. */
+/** Evicts one peer if the peer table is full, preferring disconnected peers and then non-voters. */
 export function forgetPeerBeyond(step: Step): void {
   const { peers, voters } = step.state;
   const nodes = Object.keys(peers);

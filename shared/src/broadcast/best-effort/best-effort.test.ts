@@ -18,8 +18,8 @@ const message = (sequence: number, base = 1, incarnation = 1): BestEffortMessage
   payload: bytes(`${sequence}`),
 });
 
-describe('a broadcast', () => {
-  test('goes to all who can be reached, is delivered at its origin, and is answered with its name', () => {
+describe('broadcasting', () => {
+  test('sends to all connected peers, delivers locally and replies with the broadcast’s id', () => {
     const a = solo();
     a.start('b', 'c');
     const effects = a.propose(7, 'hi');
@@ -29,7 +29,7 @@ describe('a broadcast', () => {
     expect(decodeAccepted(result ?? bytes(''))).toEqual({ origin: 'a', incarnation: 1, sequence: 1 });
   });
 
-  test('waits until the incarnation is on disk: a restart must not give its name again', () => {
+  test('holds a broadcast until the incarnation number is durable, so that a restart cannot reuse its id', () => {
     const a = solo();
     a.step({ type: 'start', disk: { values: {}, log: [], snapshot: null } });
     expect(a.propose(1, 'early')).toEqual([]);
@@ -39,7 +39,7 @@ describe('a broadcast', () => {
     expect(again).toMatchObject({ incarnation: 2, sequence: 1 });
   });
 
-  test('is sent again until it is acknowledged, and not after', () => {
+  test('retransmits a message until it is acknowledged', () => {
     const a = solo({ retransmitMs: 100 });
     a.start('b');
     a.propose(1, 'x');
@@ -49,7 +49,7 @@ describe('a broadcast', () => {
     expect(a.fire('retransmit', 100)).toEqual([]);
   });
 
-  test('is sent once where links are not made reliable', () => {
+  test('sends a message only once when retransmission is off', () => {
     const a = solo({ retransmitMs: 0 });
     a.start('b');
     const effects = a.propose(1, 'x');
@@ -57,7 +57,7 @@ describe('a broadcast', () => {
     expect(effects.some(({ type }) => type === 'setTimer')).toBe(false);
   });
 
-  test('waits for those who can not be reached, as many as there is room for; of more the oldest is given up', () => {
+  test('queues messages for a disconnected peer and drops the oldest when the queue is full', () => {
     const a = solo({ pendingMax: 2 });
     a.start('b');
     for (const text of ['1', '2', '3']) a.propose(1, text);
@@ -67,7 +67,7 @@ describe('a broadcast', () => {
     expect(late[0]?.[1]).toMatchObject({ base: 2 });
   });
 
-  test('goes to those whom a voter names, once there is a link, and to nobody whom another names', () => {
+  test('connects and sends to nodes listed by a voter, and ignores lists from non-voters', () => {
     const a = solo();
     a.start('b', 'n');
     a.propose(1, 'x');
@@ -80,7 +80,7 @@ describe('a broadcast', () => {
     expect(sent(a.step({ type: 'peerUp', peer: 'm' }))).toMatchObject([['m', { sequence: 1 }]]);
   });
 
-  test('asks for no more links than a class has tabs, whomever a voter names, and forgets none that it asked for', () => {
+  test('requests at most 64 links however many nodes a voter lists, and releases them on eviction', () => {
     const a = solo();
     a.start('b');
     a.propose(1, 'x');
@@ -99,7 +99,7 @@ describe('a broadcast', () => {
     expect(Object.keys(a.state.peers)).toHaveLength(256);
   });
 
-  test('too large is refused, and so is every look at a store that there is not', () => {
+  test('refuses an oversized payload and any read', () => {
     const a = solo({ payloadBytesMax: 256 });
     a.start();
     expect(a.propose(1, 'x'.repeat(257))).toEqual([{ type: 'refuse', request: 1, error: 'too-large' }]);
@@ -110,7 +110,7 @@ describe('a broadcast', () => {
 });
 
 describe('exactly-once delivery', () => {
-  test('what comes again is acknowledged again, and not delivered again', () => {
+  test('acknowledges a duplicate again but does not deliver it again', () => {
     const a = solo();
     a.start('b');
     expect(delivered(a.deliver('b', message(1)))).toEqual(['b/1 1']);
@@ -119,14 +119,14 @@ describe('exactly-once delivery', () => {
     expect(sent(again)).toEqual([['b', { type: 'acknowledge', incarnation: 1, sequence: 1 }]]);
   });
 
-  test('messages are delivered as they come, whatever their order', () => {
+  test('delivers messages in arrival order without waiting for gaps', () => {
     const a = solo();
     a.start('b');
     const effects = [3, 1, 2, 3, 1].flatMap((sequence) => a.deliver('b', message(sequence)));
     expect(delivered(effects)).toEqual(['b/3 3', 'b/1 1', 'b/2 2']);
   });
 
-  test('of an incarnation that has ended nothing is taken any more', () => {
+  test('ignores messages from an earlier incarnation of the sender', () => {
     const a = solo();
     a.start('b');
     a.deliver('b', message(1, 1, 2));
@@ -134,7 +134,7 @@ describe('exactly-once delivery', () => {
     expect(delivered(a.deliver('b', message(2, 1, 2)))).toEqual(['b/2 2']);
   });
 
-  test('what its sender says it sends no more is not waited for, so that what is remembered stays small', () => {
+  test('advances the watermark to the sender’s base and ignores messages below it', () => {
     const a = solo();
     a.start('b');
     a.deliver('b', message(500, 500));
@@ -142,7 +142,7 @@ describe('exactly-once delivery', () => {
     expect(delivered(a.deliver('b', message(499, 499)))).toEqual([]);
   });
 
-  test('a number far beyond what any sender may leave unacknowledged is not taken', () => {
+  test('ignores a sequence number far beyond the maximum window', () => {
     const a = solo();
     a.start('b');
     expect(a.deliver('b', message(2_000))).toEqual([]);
@@ -153,14 +153,14 @@ describe('links', () => {
   const sequences = (effects: Parameters<typeof sent<BestEffortMessage>>[0]): number[] =>
     sent(effects).map(([, { sequence }]) => sequence);
 
-  test('are wished for to all voters from the start', () => {
+  test('requests links to all voters at start-up', () => {
     const effects = solo().start();
     expect(effects.filter(({ type }) => type === 'connect')).toEqual(
       ['b', 'c'].map((peer) => ({ type: 'connect', peer })),
     );
   });
 
-  test('carry so many unacknowledged messages at a time, each once until it is late', () => {
+  test('limits unacknowledged messages to the window and retransmits only overdue ones', () => {
     const a = solo({ windowMax: 2, retransmitMs: 100 });
     a.nowMs = 0;
     a.start('b');
@@ -172,7 +172,7 @@ describe('links', () => {
     expect(late).toContainEqual({ type: 'setTimer', timer: 'retransmit', afterMs: 100 });
   });
 
-  test('take no acknowledgement for another: of a stranger, an earlier life, or a number that is not open', () => {
+  test('ignores an acknowledgement from an unknown node, for an earlier incarnation, or for an unsent message', () => {
     const a = solo({ retransmitMs: 100 });
     a.start('b');
     a.restart('b');
@@ -186,7 +186,7 @@ describe('links', () => {
     expect(sequences(a.fire('retransmit', 100))).toEqual([1]);
   });
 
-  test('have one timer, which runs while somebody who is there owes an acknowledgement', () => {
+  test('runs one retransmission timer, only while a connected peer has unacknowledged messages', () => {
     const a = solo({ retransmitMs: 100 });
     a.start('b');
     const timers = (effects: readonly { readonly type: string }[]): number =>
@@ -199,8 +199,8 @@ describe('links', () => {
   });
 });
 
-describe('without reliable links', () => {
-  test('a message says that none before it is owed, and is not acknowledged', () => {
+describe('without retransmission', () => {
+  test('sends every message with base 1 and does not acknowledge received ones', () => {
     const a = solo({ retransmitMs: 0 });
     a.start('b');
     a.propose(1, '1');
@@ -208,7 +208,7 @@ describe('without reliable links', () => {
     expect(sent(a.deliver('b', message(1)))).toEqual([]);
   });
 
-  test('one that comes 256 numbers late or later is not taken', () => {
+  test('ignores a message that arrives 256 or more sequence numbers late', () => {
     const a = solo({ retransmitMs: 0 });
     a.start('b');
     a.deliver('b', message(300));
@@ -217,8 +217,8 @@ describe('without reliable links', () => {
   });
 });
 
-describe('bounds', () => {
-  test('a payload may be as large as is allowed, and 256 broadcasts may wait for the disk', () => {
+describe('limits', () => {
+  test('accepts maximum-size payloads, and refuses a broadcast when 256 are waiting for the disk', () => {
     const a = solo({ payloadBytesMax: 256 });
     a.step({ type: 'start', disk: { values: {}, log: [], snapshot: null } });
     for (let i = 1; i <= 256; i++) expect(a.propose(i, 'x'.repeat(256))).toEqual([]);
@@ -226,7 +226,7 @@ describe('bounds', () => {
     expect(delivered(a.flush())).toHaveLength(256);
   });
 
-  test('who does not acknowledge is given up on, and that is noted', () => {
+  test('emits a note when it drops a message for a peer that does not acknowledge', () => {
     const a = solo({ pendingMax: 1 });
     a.start();
     a.propose(1, 'x');
@@ -237,14 +237,14 @@ describe('bounds', () => {
     });
   });
 
-  test('a number is taken that lies a window ahead, and none beyond', () => {
+  test('accepts a sequence number up to one maximum window ahead, but none beyond', () => {
     const a = solo();
     a.start('b');
     expect(delivered(a.deliver('b', message(1_025)))).toEqual([]);
     expect(delivered(a.deliver('b', message(1_024)))).toEqual(['b/1024 1024']);
   });
 
-  test('of more origins than are remembered one that is not there is forgotten', () => {
+  test('evicts a disconnected origin when the origin table is full', () => {
     const a = solo();
     a.start('b');
     a.deliver('b', message(1));
@@ -258,7 +258,7 @@ describe('bounds', () => {
   });
 });
 
-test('the screen shows how many were delivered, of each origin in all its lives', () => {
+test('reports the number of deliveries per origin across its incarnations', () => {
   const a = solo();
   a.start('b');
   a.propose(1, 'x');

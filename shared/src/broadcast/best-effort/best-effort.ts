@@ -33,15 +33,18 @@ import {
 } from './state.js';
 import type { Step } from './step.js';
 
-/** Broadcasts that wait for the incarnation to be durable; beyond, `busy`. */
+/**
+ * Maximum number of broadcasts that wait for the incarnation number to become durable. Further ones are
+ * refused with `busy`.
+ */
 const waitingMax = 256;
 const retransmitTimer = 'retransmit';
 const incarnationWrite = 1;
 
 /**
- * Best-effort broadcast (Cachin, Guerraoui, Rodrigues: module 3.1, algorithm 3.1 "Basic Broadcast") over perfect links
- * (module 2.3), which are made of lossy ones by sending again and by knowing duplicates (algorithms 2.1 and 2.2). The sender
- * alone is responsible: if it crashes before it has sent a message to all, some will never have it.
+ * Best-effort broadcast (Cachin, Guerraoui and Rodrigues, module 3.1 and algorithm 3.1, "Basic Broadcast").
+ * It builds perfect links (module 2.3) from lossy ones by retransmission and deduplication (algorithms 2.1
+ * and 2.2). Receivers do not relay, so some nodes may miss a message if its sender crashes.
  */
 export const bestEffortServer: Process<BestEffortState, BestEffortMessage, BestEffortOptions> = {
   create: createState,
@@ -86,7 +89,7 @@ function handle(step: Step, event: ProcessEvent<BestEffortMessage>): void {
       for (const node of Object.keys(state.peers)) sendPending(step, node);
       return setTimer(step);
     default:
-      // There is no store and no log, and nothing is expected of others that a suspicion would change.
+      // This protocol has no store or log and does not use a failure detector.
       return;
   }
 }
@@ -111,7 +114,7 @@ function onPropose(step: Step, request: RequestId, payload: Uint8Array): void {
   }
 }
 
-/** Algorithm 3.1: sends it to all, oneself included. */
+/** Delivers a message locally and sends it to all peers (algorithm 3.1). */
 function broadcast(step: Step, request: RequestId, payload: Uint8Array): void {
   const { state, effects } = step;
   state.lastSequence += 1;
@@ -131,7 +134,7 @@ function broadcast(step: Step, request: RequestId, payload: Uint8Array): void {
   setTimer(step);
 }
 
-/** Over links that send nothing again: a message that is lost now is lost for good. */
+/** Sends a message without retransmission, so that it is lost if the network drops it. */
 function sendOnce(step: Step, to: NodeId, { isUp }: Peer, sequence: number, payload: Uint8Array): void {
   const { incarnation } = step.state;
   const message: Broadcast = { type: 'broadcast', incarnation, sequence, base: 1, payload };
@@ -142,14 +145,17 @@ function giveUpBeyond(step: Step, node: NodeId, { pending }: Peer): void {
   const { options } = step.state;
   while (pending.length > options.pendingMax) {
     const oldest = pending.shift();
-    assert(oldest !== undefined, 'what is beyond the bound is there');
+    assert(oldest !== undefined, 'the pending queue must not be empty');
     step.state.givenUp += 1;
     const data = { to: node, incarnation: step.state.incarnation, sequence: oldest.sequence };
     step.effects.push({ type: 'note', code: 'broadcast-given-up', data });
   }
 }
 
-/** Algorithm 2.1 with a window: sends again what was not acknowledged in time, and further messages as there is room. */
+/**
+ * Sends new messages within the window and retransmits those not acknowledged in time (algorithm 2.1, with a
+ * window).
+ */
 function sendPending(step: Step, to: NodeId): void {
   const { peers, options } = step.state;
   const peer = peers[to];
@@ -172,7 +178,7 @@ function transmit(step: Step, to: NodeId, { pending }: Peer, message: Pending): 
   });
 }
 
-/** Runs while somebody who can be reached owes an acknowledgement. */
+/** Sets the retransmission timer if any connected peer has unacknowledged messages. */
 function setTimer(step: Step): void {
   const { state } = step;
   if (state.isTimerSet || !Object.values(state.peers).some(({ isUp, pending }) => isUp && pending.length > 0))
@@ -185,7 +191,8 @@ function onBroadcast(step: Step, from: NodeId, message: Broadcast): void {
   const { state, effects } = step;
   const { incarnation, sequence, base, payload } = message;
   const origin = originOf(state, from, incarnation);
-  // An incarnation that has ended waits for no acknowledgement, and what came of it is forgotten.
+  // The message is from an earlier incarnation, which needs no acknowledgement and whose state has been
+  // discarded.
   if (origin === null) return;
   const isOnce = state.options.retransmitMs === 0;
   if (isOnce) advance(origin.received, sequence - windowWithoutLinks);
@@ -203,12 +210,17 @@ function onBroadcast(step: Step, from: NodeId, message: Broadcast): void {
   });
 }
 
-/** The largest window that options allow: no honest sender is further ahead of what it was acknowledged. */
+/**
+ * The largest window that the options allow. A correct sender is never further ahead of its acknowledgements.
+ */
 const windowLimit = 1_024;
-/** Where nothing is sent again, no message comes so many numbers late. */
+/** Without retransmission, a message is assumed never to arrive more than this many sequence numbers late. */
 const windowWithoutLinks = 256;
 
-/** What is known of this incarnation of an origin; null when a later one has been heard already. */
+/**
+ * Returns the receive state for this incarnation of an origin, creating it if necessary. Returns null if a
+ * later incarnation has been seen.
+ */
 function originOf(state: BestEffortState, node: NodeId, incarnation: number): Origin | null {
   const { origins } = state;
   const known = Object.hasOwn(origins, node) ? origins[node] : undefined;
@@ -255,7 +267,7 @@ function onPeerDown(step: Step, node: NodeId): void {
   onLinkFailed(step, node);
 }
 
-/** Makes room for one more, at the cost of the first that can't be reached. */
+/** Evicts one origin if the origin table is full, preferring a disconnected one. */
 function forgetOriginBeyond({ origins, peers }: BestEffortState): void {
   const nodes = Object.keys(origins);
   if (nodes.length < nodesMax) return;

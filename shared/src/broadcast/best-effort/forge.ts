@@ -3,8 +3,9 @@ import { forgeCarried } from '../common/forge.js';
 import type { BestEffortMessage } from './messages.js';
 
 /**
- * How its broadcasts are made lies. Receivers pass nothing on: what half of them were told otherwise stays so. An acknowledgement counts
- * for its sender alone, whom a false one would only cost the message; and nobody can speak for another, since no message names its origin.
+ * The message mutator for best-effort broadcast. Receivers do not relay, so equivocation is never repaired.
+ * Acknowledgements are not mutated, because a false one only harms its sender. Impersonation is impossible,
+ * because messages do not name their origin.
  */
 export const forgery: Forgery<BestEffortMessage> = {
   wordOf: ({ type }) => ({ kind: type === 'broadcast' ? 'proposal' : 'other', leader: null }),

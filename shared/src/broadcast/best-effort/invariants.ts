@@ -14,17 +14,23 @@ import type { BestEffortState } from './state.js';
 
 const sentences = {
   ...sharedSentences,
-  'no-duplication': 'No node delivers a broadcast twice in one life.',
+  'no-duplication': 'No node delivers a broadcast twice in one incarnation.',
   validity:
-    'What a node broadcasts that does not crash, every node that it knew and that does not crash delivers in the end, unless it was given up.',
+    'If the sender does not crash, every node that it knew and that does not crash eventually delivers the broadcast, unless the sender dropped it from a full queue.',
 } as const;
 
-/** Module 3.1: BEB1 validity, BEB2 no duplication, BEB3 no creation. No agreement: the sender alone is responsible. */
+/**
+ * Checks the properties of best-effort broadcast (module 3.1): BEB1 validity, BEB2 no duplication and BEB3 no
+ * creation. Agreement is not guaranteed.
+ */
 export class BestEffortChecker extends BroadcastChecker<BestEffortState, BestEffortMessage> {
   readonly rules = rulesOf(sentences);
   readonly #options: BestEffortOptions;
   readonly #givenUp = new Set<string>();
-  /** When each broadcast was taken on: the lives of all whom its origin knew then. */
+  /**
+   * For each broadcast, the nodes that its origin knew when it was accepted, with their incarnations at that
+   * time.
+   */
   readonly #audiences = new Map<string, ReadonlyMap<NodeId, number>>();
 
   constructor(nodes: readonly NodeId[], options: BestEffortOptions) {
@@ -52,7 +58,10 @@ export class BestEffortChecker extends BroadcastChecker<BestEffortState, BestEff
     return null;
   }
 
-  /** Between two sends of one incarnation over lossy links that send nothing again, anything may be lost. */
+  /**
+   * Checks validity at the end of a run. The check is skipped if retransmission is off, because any message
+   * may then be lost.
+   */
   protected judge(remaining: readonly NodeId[]): Violation | null {
     if (this.#options.retransmitMs === 0) return null;
     for (const [name, { id, acceptedIn }] of this.known) {
@@ -65,7 +74,7 @@ export class BestEffortChecker extends BroadcastChecker<BestEffortState, BestEff
         return {
           rule: 'validity',
           node,
-          why: `it never delivered ${name}, whose origin has not crashed since`,
+          why: `it never delivered ${name}, although the origin has not crashed since`,
         };
       }
     }

@@ -12,24 +12,24 @@ const broadcast: BestEffortMessage = {
 const acknowledge: BestEffortMessage = { type: 'acknowledge', incarnation: 2, sequence: 3 };
 const naming: BestEffortMessage = { ...acknowledge, reaches: ['b', 'c'] };
 
-group('a message of best-effort broadcast', () => {
-  test.each([broadcast, acknowledge, naming])('is read as it was written: $type', (message) => {
+group('best-effort broadcast messages', () => {
+  test.each([broadcast, acknowledge, naming])('parses a $type message unchanged', (message) => {
     expect(parseMessage(message)).toEqual(message);
   });
 
   test.each([
-    ['no number', { ...broadcast, sequence: 0 }],
-    ['no incarnation', { ...acknowledge, incarnation: 0 }],
-    ['no base', { ...broadcast, base: 0 }],
-    ['a payload that is a text', { ...broadcast, payload: 'xy' }],
-    ['a field too many', { ...acknowledge, more: 1 }],
-    ['more names than a node remembers', { ...acknowledge, reaches: Array.from({ length: 257 }, () => 'b') }],
-    ['another type', { ...acknowledge, type: 'digest' }],
-  ])('is refused with %s', (_what, given) => {
+    ['sequence number 0', { ...broadcast, sequence: 0 }],
+    ['incarnation 0', { ...acknowledge, incarnation: 0 }],
+    ['base 0', { ...broadcast, base: 0 }],
+    ['a string payload', { ...broadcast, payload: 'xy' }],
+    ['an extra field', { ...acknowledge, more: 1 }],
+    ['too many listed peers', { ...acknowledge, reaches: Array.from({ length: 257 }, () => 'b') }],
+    ['an unknown type', { ...acknowledge, type: 'digest' }],
+  ])('rejects a message with %s', (_what, given) => {
     expect(() => parseMessage(given)).toThrow();
   });
 
-  test('is shown with its name, and a broadcast with its size', () => {
+  test('describes a message by its id, and a broadcast also by its size', () => {
     expect([broadcast, naming].map(describe)).toEqual([
       { kind: 'Broadcast', reign: 0, entries: 1, summary: { incarnation: 2, sequence: 3, bytes: 2 } },
       { kind: 'Acknowledge', reign: 0, entries: 0, answer: 'yes', summary: { incarnation: 2, sequence: 3 } },

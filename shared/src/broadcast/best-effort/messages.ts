@@ -2,24 +2,27 @@ import * as v from 'valibot';
 import { type MessageInfo, messageParser, type NodeId } from '../../core/index.js';
 import { payload, positive, sender } from '../common/schemas.js';
 
-/** Nodes that are remembered, as receivers and as origins; a tab has no more links. */
+/** Maximum number of peers, and of origins, that a node tracks. A tab cannot have more links than this. */
 export const nodesMax = 256;
 
-/** Who sends it is its origin: the host has authenticated it. */
+/** Carries one broadcast. Its origin is the sender, which the runtime has authenticated. */
 export type Broadcast = {
   readonly type: 'broadcast';
   readonly incarnation: number;
   readonly sequence: number;
-  /** The lowest number that its receiver may still be sent: below, all is acknowledged, given up, or from before they met. */
+  /**
+   * The lowest sequence number that may still be sent to this receiver. Lower ones were acknowledged,
+   * dropped, or sent before the receiver was known.
+   */
   readonly base: number;
   readonly payload: Uint8Array;
 };
-/** Its sender need not send this one again. */
+/** Acknowledges one broadcast, so that the origin stops retransmitting it. */
 export type Acknowledge = {
   readonly type: 'acknowledge';
   readonly incarnation: number;
   readonly sequence: number;
-  /** From a voter to who has no vote: others who are there. */
+  /** The sender's other connected peers. Only a voter includes this, in an acknowledgement to a non-voter. */
   readonly reaches?: readonly NodeId[];
 };
 export type BestEffortMessage = Broadcast | Acknowledge;
@@ -40,7 +43,7 @@ export const parseMessage = messageParser<BestEffortMessage>('best-effort broadc
   }),
 });
 
-/** What the screen shows of a message. */
+/** Summarises a message for display in the UI. */
 export function describe(message: BestEffortMessage): MessageInfo {
   const { incarnation, sequence } = message;
   if (message.type === 'acknowledge') {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
 import { drawOptions, parseOptions } from './options.js';
 
-test('options are drawn for seeds over all that may be given, the ends included', () => {
+test('samples each option over its full range, including both ends', () => {
   const drawn = Array.from({ length: 500 }, (_, seed) => drawOptions(seedRandom(seed)));
   const span = (name: keyof ReturnType<typeof parseOptions>): readonly number[] => {
     const values = drawn.map((options) => options[name]);
@@ -14,7 +14,7 @@ test('options are drawn for seeds over all that may be given, the ends included'
   expect(span('payloadBytesMax')).toEqual([256, 65_536]);
 });
 
-test('an answer is given time to come', () => {
+test('rejects a non-zero retransmission interval below 10 ms', () => {
   expect(() => parseOptions({ retransmitMs: 9 })).toThrow('must be 0, or at least 10');
   expect(parseOptions({ retransmitMs: 10 }).retransmitMs).toBe(10);
 });

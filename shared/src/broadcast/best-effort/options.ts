@@ -1,13 +1,13 @@
 import { nextChance, nextMagnitude, OptionsError, parseNamed, type RandomState } from '../../core/index.js';
 import { payloadBytesLimit } from '../common/schemas.js';
 
-/** Times are in ms of the lab's clock. */
+/** Options of best-effort broadcast. Durations are in milliseconds of cluster time. */
 export type BestEffortOptions = {
-  /** An unacknowledged message is sent again after this time; 0 sends each once, and what the network loses is lost. */
+  /** Time after which an unacknowledged message is retransmitted. Zero disables retransmission. */
   readonly retransmitMs: number;
-  /** Messages that may be unacknowledged by one node at a time; more wait. */
+  /** Maximum number of unacknowledged messages in flight to one peer. Further messages wait. */
   readonly windowMax: number;
-  /** Messages kept for one node, sent or waiting; beyond, the oldest is given up. */
+  /** Maximum number of messages queued for one peer, sent or not. Beyond this, the oldest is dropped. */
   readonly pendingMax: number;
   readonly payloadBytesMax: number;
 };
@@ -21,22 +21,25 @@ const known = {
 
 const retransmitMsMin = 10;
 
-/** Checks what a user gave and fills in defaults. Throws `OptionsError` with what to do. */
+/**
+ * Validates user-supplied options and fills in defaults. Throws an `OptionsError` that explains how to fix
+ * invalid ones.
+ */
 export function parseOptions(given: unknown): BestEffortOptions {
   const options = parseNamed('best-effort', known, given);
   if (options.retransmitMs > 0 && options.retransmitMs < retransmitMsMin) {
-    throw new OptionsError(`retransmitMs must be 0, or at least ${retransmitMsMin}: no answer is faster.`);
+    throw new OptionsError(`retransmitMs must be 0, or at least ${retransmitMsMin}, because no acknowledgement arrives sooner.`);
   }
   return options;
 }
 
 export const defaultOptions: BestEffortOptions = parseOptions({});
 
-/** Options for one seed of the simulator: each over all that it may be. */
+/** Samples random options for one simulation, each from its full range. */
 export function drawOptions(random: RandomState): BestEffortOptions {
   const draw = (name: keyof typeof known): number => nextMagnitude(random, known[name].min, known[name].max);
   return parseOptions({
-    // What is sent once may be lost, and little is promised then.
+    // Without retransmission messages may be lost, so few properties can be checked.
     retransmitMs: nextChance(random, 0.3)
       ? 0
       : nextMagnitude(random, retransmitMsMin, known.retransmitMs.max),

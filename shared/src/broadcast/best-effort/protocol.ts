@@ -7,12 +7,12 @@ import { type BestEffortMessage, describe, parseMessage } from './messages.js';
 import { type BestEffortOptions, drawOptions } from './options.js';
 import type { BestEffortState } from './state.js';
 
-/** Best-effort broadcast, as host and simulator know it. */
+/** The protocol definition of best-effort broadcast that the runtime and the simulator use. */
 export const bestEffort: Protocol<BestEffortState, never, BestEffortMessage, BestEffortOptions> = {
   ...facts,
   instances: { server: { ...facts.instances.server, process: bestEffortServer } },
   parseMessage,
-  // Every participant sends and delivers broadcasts, with or without a vote.
+  // Every participant sends and delivers broadcasts, whether or not it is a voter.
   senderOf: () => 'participant',
   forgery: { ...facts.forgery, ...forgery },
   describe,

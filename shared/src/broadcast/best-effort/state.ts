@@ -2,47 +2,56 @@ import type { NodeId, ProcessInit, RequestId } from '../../core/index.js';
 import type { Received } from '../common/received.js';
 import type { BestEffortOptions } from './options.js';
 
-/** A message that a node has not acknowledged. `sentAtMs`: when it was last sent, null for not yet. */
+/**
+ * A message that a peer has not acknowledged. `sentAtMs` is the time it was last sent, or null if it has not
+ * been sent.
+ */
 export type Pending = {
   readonly sequence: number;
   readonly payload: Uint8Array;
   sentAtMs: number | null;
 };
 
-/** What one other node is owed. */
+/** The link state and send queue for one peer. */
 export type Peer = {
   isUp: boolean;
-  /** This node has asked for a link to it, though it has no vote, to send it something. */
+  /** True if the peer is a non-voter to which this node has requested a link in order to send messages. */
   isSought: boolean;
-  /** The link that this node requested failed or ended, so the node may have left for good. */
+  /** True if the requested link failed or ended, so the peer may have left permanently. */
   isUnreachable: boolean;
-  /** Oldest first. */
+  /** Unacknowledged messages, oldest first. */
   readonly pending: Pending[];
 };
 
-/** What came from one origin, of the incarnation that was heard last. */
+/** The messages received from one origin in its latest known incarnation. */
 export type Origin = { incarnation: number; received: Received; delivered: number };
 
 export type BestEffortState = {
   readonly self: NodeId;
   readonly voters: readonly NodeId[];
   readonly options: BestEffortOptions;
-  /** 0 before the disk has been read. */
+  /** This node's incarnation number, or 0 before the disk has been read. */
   incarnation: number;
-  /** It may be used: a restart will take a higher one. */
+  /**
+   * True once the incarnation number is on disk. Only then may it be used, because a restart will then choose
+   * a higher one.
+   */
   isIncarnationDurable: boolean;
-  /** Of the last broadcast of this incarnation. */
+  /** The sequence number of the last broadcast in this incarnation. */
   lastSequence: number;
-  /** Of broadcasts that were asked for before the incarnation was durable; oldest first. */
+  /** Broadcasts requested before the incarnation number was durable, oldest first. */
   readonly waiting: { readonly request: RequestId; readonly payload: Uint8Array }[];
   readonly peers: { [node: NodeId]: Peer };
   readonly origins: { [node: NodeId]: Origin };
-  /** How often a message was given up, since a node did not acknowledge and the store was full. */
+  /** Number of messages dropped because a peer's queue of unacknowledged messages was full. */
   givenUp: number;
   isTimerSet: boolean;
 };
 
-/** The voters are those whom it knows from the start; others are known once there is a link to them, or a voter names them. */
+/**
+ * Creates the initial state, in which only the voters are known. Other nodes are added when they connect or a
+ * voter lists them.
+ */
 export function createState({ self, voters, options }: ProcessInit<BestEffortOptions>): BestEffortState {
   const peers: { [node: NodeId]: Peer } = {};
   for (const node of voters) if (node !== self) peers[node] = createPeer();

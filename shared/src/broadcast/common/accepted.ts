@@ -5,12 +5,12 @@ import { positive, sender } from './schemas.js';
 
 const acceptedSchema = v.strictObject({ origin: sender, incarnation: positive, sequence: positive });
 
-/** The answer to whoever asked for a broadcast: the name that it was given. */
+/** Encodes the reply to a broadcast request, which is the id assigned to the broadcast. */
 export function encodeAccepted({ origin, incarnation, sequence }: BroadcastId): Uint8Array {
   return encodeValue({ origin, incarnation, sequence });
 }
 
-/** Reads the answer to a `propose`. Throws when it is none. */
+/** Decodes the reply to a broadcast request. Throws if the bytes are not a valid reply. */
 export function decodeAccepted(result: Uint8Array): BroadcastId {
   return v.parse(acceptedSchema, decodeValue(result));
 }

@@ -47,7 +47,7 @@ const reply = (request: number, sequence: number, incarnation = 1): Effect<never
   result: encodeAccepted(id(sequence, incarnation)),
 });
 
-/** `a` has broadcast x, and both have delivered it. */
+/** Returns a checker that has seen `a` broadcast x and both nodes deliver it. */
 function watched(acrossLives = true): Checker {
   const checker = new Checker(acrossLives);
   checker.propose('a', 1, 'x');
@@ -56,12 +56,12 @@ function watched(acrossLives = true): Checker {
   return checker;
 }
 
-describe('integrity falls', () => {
-  test('when something is delivered that nobody asked for', () => {
+describe('the integrity invariant', () => {
+  test('is violated when a node delivers a message that was never broadcast', () => {
     expect(watched().does('b', deliver(2, 'y'))?.rule).toBe('integrity');
   });
 
-  test('when a payload comes under a second name, though it was asked for once', () => {
+  test('is violated when a payload that was broadcast once is delivered under a second id', () => {
     const checker = watched();
     expect(checker.does('b', deliver(2, 'x'))?.rule).toBe('integrity');
     const twice = watched();
@@ -69,7 +69,7 @@ describe('integrity falls', () => {
     expect(twice.does('b', deliver(2, 'x'))).toBeNull();
   });
 
-  test('when a name has another payload than elsewhere', () => {
+  test('is violated when one id is delivered with different payloads', () => {
     const checker = watched();
     checker.propose('a', 2, 'y');
     expect(new Checker().does('b', deliver(1, 'y'))?.rule).toBe('integrity');
@@ -77,17 +77,17 @@ describe('integrity falls', () => {
     expect(checker.does('b', deliver(2, 'x'))?.rule).toBe('integrity');
   });
 
-  test('when a node takes on what nobody asked of it', () => {
+  test('is violated when a node accepts a broadcast that was never requested', () => {
     expect(new Checker().does('a', reply(1, 1))?.rule).toBe('integrity');
   });
 });
 
-describe('no-duplication falls', () => {
-  test('when a node delivers a broadcast twice', () => {
+describe('the no-duplication invariant', () => {
+  test('is violated when a node delivers a broadcast twice', () => {
     expect(watched().does('b', deliver(1, 'x'))?.rule).toBe('no-duplication');
   });
 
-  test('after a restart too, unless a protocol promises it for one life alone', () => {
+  test('is violated by a redelivery after a restart only if the protocol guarantees it across restarts', () => {
     const logged = watched();
     logged.afterCrash('b');
     expect(logged.does('b', deliver(1, 'x'))?.rule).toBe('no-duplication');
@@ -97,7 +97,7 @@ describe('no-duplication falls', () => {
   });
 });
 
-test('new-incarnation falls when a restarted node broadcasts under its last one, or a lower one', () => {
+test('the new-incarnation invariant is violated when a restarted node reuses its incarnation number', () => {
   const checker = watched();
   checker.afterCrash('a');
   checker.propose('a', 1, 'y');

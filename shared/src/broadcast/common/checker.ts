@@ -13,39 +13,44 @@ import {
 } from '../../core/index.js';
 import { decodeAccepted } from './accepted.js';
 
-/** The rules that broadcasts share, each with the sentence that a person reads. */
+/** The invariants that all broadcast protocols share, with their descriptions. */
 export const sharedSentences = {
-  integrity: 'Only what its origin broadcast is delivered, with the payload that it had, under one name.',
+  integrity: 'A node delivers only messages that their origin broadcast, with the original payload and id.',
   'no-duplication': 'No node delivers a broadcast twice.',
-  'new-incarnation': 'In each of its lives a node broadcasts under a higher incarnation than in all before.',
+  'new-incarnation': 'After every restart, a node broadcasts with a higher incarnation number than before.',
 } as const;
 
-/** A broadcast that the checker knows of: asked for, delivered somewhere, or both. */
+/** A broadcast that the checker has seen accepted by its origin or delivered by any node. */
 export type Known = {
   readonly id: BroadcastId;
   readonly payload: string;
-  /** Which life of its origin took it on, counted from 0; null before its origin has said so. */
+  /** The origin's crash count when it accepted the broadcast, or null if it has not replied yet. */
   acceptedIn: number | null;
 };
 
-/** What is known of one node. */
+/** The checker's record of one node. */
 export type Member = {
-  /** How many crashes it has had. */
+  /** Number of times the node has crashed. */
   life: number;
-  /** The broadcasts it has delivered, by name, in order; each with the life in which it did. */
+  /**
+   * The ids of the broadcasts that the node has delivered, in order, each with the node's crash count at that
+   * time.
+   */
   readonly delivered: Map<string, number>;
-  /** The highest incarnation that it has broadcast under, and in which life. */
+  /** The highest incarnation number that the node has broadcast with, and its crash count at that time. */
   incarnation: { readonly number: number; readonly life: number };
-  /** Payloads that its user asked for in this life, by request. */
+  /** The payloads of the node's unanswered broadcast requests since its last crash, by request id. */
   readonly asked: Map<RequestId, string>;
 };
 
-/** How often an origin was asked to broadcast one payload, and the names under which that came out. */
+/**
+ * How many times an origin was asked to broadcast one payload, and the broadcast ids that have carried it.
+ */
 type Broadcasts = { asked: number; readonly names: Set<string> };
 
 /**
- * Watches what broadcasts have in common, from what users ask, what they are answered and what nodes indicate, whatever the
- * protocol says to itself. Each protocol adds what it promises: `checkStep` after each step, `judge` at quiescence.
+ * Base class for the invariant checkers of broadcast protocols. It checks the common invariants from
+ * requests, replies and deliveries alone. Subclasses add their own in `checkStep` and `checkAtQuiescence`.
  */
 export abstract class BroadcastChecker<State, Message> implements InvariantChecker<State, Message> {
   abstract readonly rules: readonly Rule[];
@@ -54,7 +59,10 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
   readonly #broadcasts = new Map<string, Broadcasts>();
   readonly #acrossLives: boolean;
 
-  /** `acrossLives`: a restarted node must not deliver again what it delivered before its crash. */
+  /**
+   * If `acrossRestarts` is true, a restarted node must not redeliver anything that it delivered before its
+   * crash.
+   */
   constructor(nodes: readonly NodeId[], acrossLives: boolean) {
     for (const node of nodes) this.memberOf(node);
     this.#acrossLives = acrossLives;
@@ -77,7 +85,8 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
             : null;
       first ??= violation;
     }
-    // Looked at in any case: where somebody lies a run may go on after a rule has fallen, and no other is to fall for that.
+    // Always run the subclass's check. With Byzantine nodes a run may continue after a violation, and a
+    // skipped step would cause false ones.
     const own = this.checkStep(node, state, event, effects);
     return first ?? own;
   }
@@ -92,7 +101,7 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     return this.judge(remaining);
   }
 
-  /** Whether this node has had one life alone since that one of it. */
+  /** Returns whether the node's crash count is still the given one. */
   protected hasLivedOn(node: NodeId, life: number | null): boolean {
     return this.memberOf(node).life === life;
   }
@@ -106,7 +115,7 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     return member;
   }
 
-  /** Takes note of a delivery that was not indicated: a log held it after a restart. */
+  /** Records a delivery that the node recovered from its log after a restart without indicating it. */
   protected adopt(node: NodeId, delivery: Delivery): Violation | null {
     const { delivered, life } = this.memberOf(node);
     const name = broadcastName(delivery);
@@ -138,11 +147,11 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     const id = decodeAccepted(result);
     const name = broadcastName(id);
     if (payload === undefined || id.origin !== node) {
-      return { rule: 'integrity', node, why: `it took on ${name}, which nobody asked of it` };
+      return { rule: 'integrity', node, why: `it accepted ${name}, which was never requested` };
     }
     const { incarnation } = id;
     if (incarnation < last.number || (incarnation === last.number && life > last.life)) {
-      const why = `it broadcasts ${name}, and had incarnation ${last.number} in an earlier life`;
+      const why = `it broadcasts ${name}, but used incarnation ${last.number} before a restart`;
       return { rule: 'new-incarnation', node, why };
     }
     member.incarnation = { number: incarnation, life };
@@ -164,7 +173,9 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     return this.#know(node, delivery);
   }
 
-  /** Whatever is delivered has been asked for, at its origin, and has one name and one payload everywhere. */
+  /**
+   * Checks that a delivered message was requested at its origin and has the same id and payload everywhere.
+   */
   #know(node: NodeId, delivery: Delivery): Violation | null {
     return this.#name(node, delivery, textOf(delivery.payload));
   }
@@ -175,12 +186,12 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     const known = this.known.get(name);
     if (known !== undefined) {
       if (known.payload === payload) return null;
-      return { rule: 'integrity', node, why: `${name} has another payload here than elsewhere` };
+      return { rule: 'integrity', node, why: `${name} has a different payload here than at another node` };
     }
     const broadcasts = this.#broadcastsOf(origin, payload);
     broadcasts.names.add(name);
     if (broadcasts.names.size > broadcasts.asked) {
-      const often = `${origin} was asked for it ${broadcasts.asked} times`;
+      const often = `${origin} was asked to broadcast its payload ${broadcasts.asked} times`;
       return { rule: 'integrity', node, why: `${name} was not broadcast: ${often}` };
     }
     this.known.set(name, { id, payload, acceptedIn: null });
@@ -198,7 +209,7 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
   }
 }
 
-/** Equal bytes, equal text. */
+/** Converts bytes to a string that can serve as a map key. */
 function textOf(bytes: Uint8Array): string {
   let text = '';
   for (const byte of bytes) text += String.fromCharCode(byte);

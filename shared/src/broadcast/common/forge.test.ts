@@ -44,11 +44,11 @@ const cases: readonly (readonly [AnyProtocol, Truth, readonly Lie[]])[] = [
 ];
 const lies: readonly Lie[] = [...changed, 'left-out', 'other-state', 'other-result'];
 
-describe('lies in broadcasts', () => {
+describe('broadcast message mutators', () => {
   it.each(
     cases.map(([protocol, truth, told]) => [protocol.name, truth.type, { protocol, truth, told }] as const),
   )(
-    'of %s, made of a %s, are messages like any other, and leave the truth as it is',
+    '%s: turns a %s into a different valid message and leaves the original unchanged',
     (_name, _type, { protocol, truth, told }) => {
       const before = structuredClone(truth);
       for (const lie of lies) {
@@ -64,7 +64,7 @@ describe('lies in broadcasts', () => {
     },
   );
 
-  it('tell the same other text to all who are told another one, whatever is drawn', () => {
+  it('produces the same conflicting payload regardless of the random seed', () => {
     const told = [1, 2, 3].map((seed) => forgeCarried(message, 'other-order', seedRandom(seed)));
     expect(told.map((lied) => decodeValue(lied?.payload ?? new Uint8Array()))).toEqual(
       Array(3).fill('meet at 4'),

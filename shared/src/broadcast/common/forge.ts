@@ -1,11 +1,12 @@
 import { type Lie, nextInt, type RandomState } from '../../core/index.js';
 
-/** What a broadcast travels with in every protocol: its number, and what it says. */
+/** The fields that a broadcast message has in every protocol: a sequence number and a payload. */
 type Carried = { readonly sequence: number; readonly payload: Uint8Array };
 
 /**
- * A broadcast made a lie: another payload under its name, the same to all who are lied to; garbage under its name; or the broadcast
- * under another's number. Null for lies of other things.
+ * Corrupts a broadcast message. `other-order` alters the payload in the same way for all receivers,
+ * `other-digest` alters a random byte, and `other-sequence` changes the sequence number. Returns null for
+ * other mutations.
  */
 export function forgeCarried<Message extends Carried>(
   message: Message,
@@ -25,12 +26,15 @@ export function forgeCarried<Message extends Carried>(
   }
 }
 
-/** A number that is a little too high. */
+/** Returns the sequence number increased by a random amount from 1 to 3. */
 export function further(sequence: number, random: RandomState): number {
   return sequence + nextInt(random, 1, 3);
 }
 
-/** With one bit changed, in the last place of which a text stays a text; nothing at all becomes something. */
+/**
+ * Returns a copy with the lowest bit of one byte flipped, so that text remains text. An empty payload becomes
+ * a single byte.
+ */
 function flipped(payload: Uint8Array, at: number): Uint8Array {
   if (payload.length === 0) return Uint8Array.of(0);
   const other = payload.slice();

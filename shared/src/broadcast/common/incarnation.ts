@@ -4,12 +4,18 @@ import { whole } from './schemas.js';
 
 const incarnationKey = 'incarnation';
 
-/** The last incarnation that this node had; 0 for none. Throws when the disk holds what no server wrote. */
+/**
+ * Returns the node's last incarnation number from disk, or 0 if there is none. Throws if the stored value is
+ * invalid.
+ */
 export function readIncarnation(disk: DiskImage): number {
   return v.parse(whole, disk.values[incarnationKey] ?? 0);
 }
 
-/** Takes an incarnation. It may be used once the write is durable: a restart then takes a higher one. */
+/**
+ * Returns the effect that persists a new incarnation number. The number may be used only once the write is
+ * durable, so that a restart picks a higher one.
+ */
 export function writeIncarnation(write: WriteId, incarnation: number): Effect<never> {
   return { type: 'persist', write, ops: [{ kind: 'set', key: incarnationKey, value: incarnation }] };
 }

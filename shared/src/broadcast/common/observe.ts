@@ -1,9 +1,9 @@
 import type { NodeId } from '../../core/index.js';
 
-/** Origins that the screen lists; of more only the sum. */
+/** Maximum number of origins that the UI lists. Further origins only count towards the total. */
 const originsMax = 64;
 
-/** How many broadcasts were delivered, all together and of each origin. */
+/** Returns the number of delivered broadcasts for display, in total and per origin. */
 export function deliveredShown(counts: readonly (readonly [origin: NodeId, delivered: number])[]): {
   readonly [name: string]: number;
 } {

@@ -8,7 +8,7 @@ const move = fc.oneof(
   fc.record({ type: fc.constant('advance' as const), sequence: fc.integer({ min: 0, max: last }) }),
 );
 
-test('a watermark with what is ahead of it says the same as a set of all numbers, and is as short as can be', () => {
+test('a sequence set behaves like a plain set of numbers and stays compact', () => {
   fc.assert(
     fc.property(fc.array(move, { maxLength: 40 }), (moves) => {
       const received = createReceived();

@@ -1,6 +1,6 @@
 /**
- * Which sequence numbers of one sender there are: all up to `upTo`, and some beyond. `ahead` is sorted and holds none that
- * follows on `upTo`.
+ * A set of sequence numbers from one sender: all numbers up to the watermark `upTo`, plus the sorted numbers
+ * in `ahead`, which never contains `upTo + 1`.
  */
 export type Received = { upTo: number; ahead: number[] };
 
@@ -12,7 +12,7 @@ export function includes({ upTo, ahead }: Readonly<Received>, sequence: number):
   return sequence <= upTo || ahead.includes(sequence);
 }
 
-/** Adds one number. Answers false when it was there already. */
+/** Adds a sequence number to the set. Returns false if it was already present. */
 export function add(received: Received, sequence: number): boolean {
   if (includes(received, sequence)) return false;
   const at = received.ahead.findIndex((other) => other > sequence);
@@ -21,7 +21,7 @@ export function add(received: Received, sequence: number): boolean {
   return true;
 }
 
-/** From here on counts everything up to `upTo` as there. */
+/** Adds all sequence numbers up to `upTo` to the set. */
 export function advance(received: Received, upTo: number): void {
   if (upTo <= received.upTo) return;
   received.upTo = upTo;
@@ -29,12 +29,12 @@ export function advance(received: Received, upTo: number): void {
   closeUp(received);
 }
 
-/** How many numbers there are. */
+/** Returns the size of the set. */
 export function count({ upTo, ahead }: Readonly<Received>): number {
   return upTo + ahead.length;
 }
 
-/** The numbers from `upTo` + 1 to `last` that are not there, the lowest first; at most `max` of them. */
+/** Returns up to `max` sequence numbers, at most `last`, that are not in the set, lowest first. */
 export function missing({ upTo, ahead }: Readonly<Received>, last: number, max: number): number[] {
   const there = new Set(ahead);
   const found: number[] = [];

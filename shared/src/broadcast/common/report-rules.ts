@@ -1,6 +1,9 @@
 import type { ReportRule } from '../../core/index.js';
 
-/** What deliveries can show to be broken; `fifo` is the name of the rule of order, where the options promise one. */
+/**
+ * Returns the invariants that can be checked from the deliveries in a trace. `fifo` is the name of the
+ * ordering invariant, or null if the options guarantee no order.
+ */
 export function deliveryRules(fifo: string | null): readonly ReportRule[] {
   const order: readonly ReportRule[] =
     fifo === null
@@ -8,19 +11,19 @@ export function deliveryRules(fifo: string | null): readonly ReportRule[] {
       : [
           {
             name: fifo,
-            sentence: 'What one life of an origin broadcasts is delivered in that order.',
+            sentence: 'Broadcasts from one incarnation of an origin are delivered in the order in which they were sent.',
             kind: 'fifo',
           },
         ];
   return [
     {
       name: 'no-duplication',
-      sentence: 'No node delivers a broadcast twice in one life.',
+      sentence: 'No node delivers a broadcast twice in one incarnation.',
       kind: 'delivered-once',
     },
     {
       name: 'integrity',
-      sentence: 'Only what its origin broadcast is delivered, with the payload that it had, under one name.',
+      sentence: 'A node delivers only messages that their origin broadcast, with the original payload and id.',
       kind: 'same-content',
     },
     ...order,

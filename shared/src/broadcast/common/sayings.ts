@@ -2,10 +2,13 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { BroadcastId, SayingLater } from '../../core/index.js';
 
-/** As many as the trace tells of what is delivered. */
+/** Length of a payload digest in bytes. It matches the digests in the trace's delivery events. */
 const digestBytes = 8;
 
-/** What its origin may say one way only, since no name is given twice: the payload of a broadcast. */
+/**
+ * Returns the claim that a broadcast makes: this id has this payload. A correct origin never reuses an id, so
+ * two different claims reveal equivocation.
+ */
 export function sayingOf({
   incarnation,
   sequence,

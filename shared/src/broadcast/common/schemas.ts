@@ -1,9 +1,11 @@
 import * as v from 'valibot';
 import { CounterSchema, NodeNameSchema } from '../../core/index.js';
 
-/** The largest payload that any option allows: far below what a frame carries. */
+/** The largest payload that any option allows, well below the frame size. */
 export const payloadBytesLimit = 64 * 1024;
-/** The largest window that any option allows: no honest sender is further ahead of what it was acknowledged. */
+/**
+ * The largest window that any option allows. A correct sender is never further ahead of its acknowledgements.
+ */
 export const windowLimit = 1_024;
 
 export const whole = CounterSchema;

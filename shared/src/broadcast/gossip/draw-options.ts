@@ -1,7 +1,7 @@
 import { type NumberOption, nextChance, nextFloat, pick, power, type RandomState } from '../../core/index.js';
 import { antiEntropyMsMin, fanOutPeers, type GossipOptions, known, parseOptions } from './options.js';
 
-/** Options for one seed of the simulator, drawn from all that are allowed. */
+/** Samples random gossip options for one simulation from their full ranges. */
 export function drawOptions(random: RandomState): GossipOptions {
   const drawn: { [name: string]: unknown } = {};
   for (const [name, option] of Object.entries<NumberOption | boolean>(known))
@@ -17,7 +17,10 @@ export function drawOptions(random: RandomState): GossipOptions {
   });
 }
 
-/** In half of the seeds the default; else an end of the range, or anything between, each order of magnitude alike. */
+/**
+ * Returns the default half of the time. Otherwise returns one end of the range or a log-uniform value within
+ * it.
+ */
 function drawNumber(random: RandomState, { byDefault, min, max }: NumberOption): number {
   if (nextChance(random, 0.5)) return byDefault;
   if (nextChance(random, 0.4)) return pick(random, [min, max]);

@@ -4,7 +4,7 @@ import type { GossipMessage } from './messages.js';
 import { type GossipOptions, parseOptions } from './options.js';
 import { sayings } from './sayings.js';
 
-/** What pages ask of gossip broadcast. */
+/** The manifest of gossip broadcast: the metadata that the UI needs without loading the implementation. */
 export const facts = {
   name: 'gossip',
   kind: 'broadcast',
@@ -25,7 +25,7 @@ export const facts = {
       'colluding',
     ],
   },
-  // The nodes that are left go on, however few.
+  // Any number of remaining nodes can continue.
   bears: { crashes: (voters) => voters - 1 },
   rules: { ofReports: ({ fifo }) => deliveryRules(fifo ? 'fifo' : null), sayings },
 } satisfies ProtocolFacts<GossipMessage, GossipOptions>;

@@ -13,17 +13,17 @@ const context: LiarContext = {
   kept: new Map<string, never>(),
 };
 
-it('who speaks for others is believed, as if it passed on their broadcast, and takes the place of what they say', () => {
+it('delivers an impersonated broadcast and then ignores the real one with the same id', () => {
   const own = gossipOf(broadcastOf('b', 1));
   const forged = forgery.impersonate(own, 'c', context);
-  if (forged === null) throw new Error('it can be told');
+  if (forged === null) throw new Error('impersonation failed');
   const node = TestNode.withNeighbours(['b', 'c']);
   expect(delivered(node.deliver('b', forged))).toHaveLength(1);
   expect(delivered(node.deliver('c', gossipOf(broadcastOf('c', 1))))).toEqual([]);
   expect(forgery.impersonate(gossipOf(broadcastOf('x', 1)), 'c', context)).toBeNull();
 });
 
-it('who votes for all announces what it was told of, and is asked for it in vain', () => {
+it('sends GRAFT to a vote-for-all node that announced a message it does not have', () => {
   const announced: GossipMessage = {
     type: 'ihave',
     announcements: [{ origin: 'c', incarnation: 1, sequence: 1, round: 1 }],
@@ -36,9 +36,9 @@ it('who votes for all announces what it was told of, and is asked for it in vain
   expect(receivers(node.timeout('missing'), 'graft')).toEqual(['b']);
 });
 
-it('only what comes from its origin itself is that one’s word: whoever passes it on repeats what it was told', () => {
+it('makes a claim only for a broadcast received directly from its origin', () => {
   const own = gossipOf(broadcastOf('b', 1));
-  if (own.type !== 'gossip') throw new Error('it is gossip');
+  if (own.type !== 'gossip') throw new Error('expected a gossip message');
   expect(sayings({ ...own, round: 0 }).map(({ slot }) => slot)).toEqual(['broadcast 1/1']);
   expect(sayings({ ...own, round: 1 })).toEqual([]);
 });

@@ -3,8 +3,8 @@ import { forgeCarried, further } from '../common/forge.js';
 import type { GossipMessage, StreamDigest } from './messages.js';
 
 /**
- * How its messages are made lies, those of the tree: whoever passes a broadcast on can change it for all behind. What keeps the overlay
- * together stays true.
+ * The message mutator for gossip broadcast. It alters only Plumtree messages, so a Byzantine relay corrupts a
+ * broadcast for its whole subtree. Membership messages are unchanged.
  */
 export const forgery: Forgery<GossipMessage> = {
   wordOf,
@@ -64,12 +64,15 @@ function forge(message: GossipMessage, lie: Lie, { random }: LiarContext): Gossi
   }
 }
 
-/** Announces to all what another has announced: who asks it for that waits in vain. */
+/**
+ * Repeats another node's IHAVE to all nodes without having the message, so that their GRAFT requests go
+ * unanswered.
+ */
 function agree(message: GossipMessage): readonly GossipMessage[] {
   return message.type === 'ihave' ? [message] : [];
 }
 
-/** Its own broadcast as if it passed on another's. */
+/** Disguises the node's own broadcast as a relayed one from another origin. */
 function impersonate(message: GossipMessage, as: NodeId, { self }: LiarContext): GossipMessage | null {
   if (message.type !== 'gossip' || message.message.origin !== self) return null;
   return { ...message, round: message.round + 1, message: { ...message.message, origin: as } };

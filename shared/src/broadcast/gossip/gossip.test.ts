@@ -7,7 +7,7 @@ import { gossip } from './protocol.js';
 import type { FanOutState } from './state.js';
 import { broadcastOf, bytes, delivered, gossipOf, receivers, sent, TestNode } from './testing/node.js';
 
-describe('a broadcast', () => {
+describe('broadcasting', () => {
   const start = (incarnation: number) =>
     ({
       type: 'start',
@@ -16,7 +16,7 @@ describe('a broadcast', () => {
     }) as const;
   const ask = (request: number) => ({ type: 'propose', now: 0, request, operation: bytes('m') }) as const;
 
-  it('waits until its incarnation, one more than the last, is durable', () => {
+  it('holds a broadcast until the incremented incarnation number is durable', () => {
     const init = { self: 'a', run: 'run', voters: ['a'], options: parseOptions({}), seed: 1 };
     const state = gossipServer.create(init);
     expect(gossipServer.step(state, start(4))).toContainEqual({
@@ -35,7 +35,7 @@ describe('a broadcast', () => {
     });
   });
 
-  it('that is too large, and what is no broadcast, are refused', () => {
+  it('refuses an oversized payload and any read', () => {
     const node = new TestNode({ payloadBytesMax: 1_024 });
     expect(delivered(node.propose('.'.repeat(1_024)))).toHaveLength(1);
     expect(node.propose('.'.repeat(1_025))).toEqual([{ type: 'refuse', request: 1, error: 'too-large' }]);
@@ -43,7 +43,7 @@ describe('a broadcast', () => {
     expect(node.step(read)).toEqual([{ type: 'refuse', request: 2, error: 'unsupported' }]);
   });
 
-  it('beyond what may wait for the disk is refused as busy', () => {
+  it('refuses a broadcast with busy when 256 are already waiting for the disk', () => {
     const init = { self: 'a', run: 'run', voters: ['a'], options: parseOptions({}), seed: 1 };
     const state = gossipServer.create(init);
     gossipServer.step(state, start(0));
@@ -57,7 +57,7 @@ describe('fan-out gossip', () => {
   const fanOut = (options = {}, voters: readonly NodeId[] = ids): TestNode<FanOutState> =>
     new TestNode<FanOutState>({ variant: 'fan-out', ...options }, voters, 'n0');
 
-  it('infects ln N and a few more, drawn at random, each at most once', () => {
+  it('sends each message to ln N + c distinct random peers', () => {
     const node = fanOut({ fanOutAmong: 'voters', fanOutExtra: 2 });
     const chosen = receivers(node.propose('m'), 'gossip');
     expect(chosen).toHaveLength(Math.ceil(Math.log(100) + 2));
@@ -66,10 +66,10 @@ describe('fan-out gossip', () => {
     expect(receivers(node.propose('m'), 'gossip')).not.toEqual(chosen);
   });
 
-  it('and dies: a second copy is neither delivered nor passed on', () => {
+  it('neither delivers nor forwards a duplicate', () => {
     const node = fanOut({ fanOutAmong: 'voters' });
     const message = broadcastOf('n5', 1);
-    // No variant but this one has such nodes, whose messages are of one type alone.
+    // Fan-out nodes handle only gossip messages and ignore the rest.
     expect(node.deliver('n5', { type: 'ihave', announcements: [{ ...message, round: 1 }] })).toEqual([]);
     const effects = node.deliver('n5', gossipOf(message));
     expect(delivered(effects)).toHaveLength(1);
@@ -77,10 +77,10 @@ describe('fan-out gossip', () => {
     expect(node.deliver('n6', gossipOf(message))).toEqual([]);
   });
 
-  it('reaches no more than there are, and never tells itself, though it has a link to all that it knows', () => {
+  it('sends to at most the available peers and never to itself', () => {
     const node = fanOut({ fanOutAmong: 'links', fanOutExtra: 0 }, ['n0']);
     for (const peer of ids.slice(1, 9)) node.peer(peer, true);
-    // ln 9 is 2.2.
+    // ln 9 is about 2.2.
     expect(receivers(node.propose('m'), 'gossip')).toHaveLength(3);
     const few = fanOut({ fanOutAmong: 'voters', fanOutExtra: 32 }, ids.slice(0, 5));
     few.peer('stranger', true);
@@ -93,14 +93,14 @@ describe('fan-out gossip', () => {
     expect(receivers(left.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n2', 'n3']);
   });
 
-  it('among links draws from the peers that it has one to', () => {
+  it('picks only connected peers when fanOutAmong is links', () => {
     const node = fanOut({}, ['n0', 'x']);
     for (const peer of ['p', 'q', 'r']) node.peer(peer, true);
     node.peer('q', false);
     expect(receivers(node.propose('m'), 'gossip').toSorted()).toEqual(['p', 'r']);
   });
 
-  it('among voters leaves out whose link has ended', () => {
+  it('skips disconnected voters when fanOutAmong is voters', () => {
     const node = fanOut({ fanOutAmong: 'voters' }, ['n0', 'n1', 'n2', 'n3']);
     node.peer('n2', false);
     expect(receivers(node.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n3']);
@@ -109,7 +109,7 @@ describe('fan-out gossip', () => {
   });
 });
 
-describe('options', () => {
+describe('gossip options', () => {
   it.each([
     [{ variant: 'rumour' }, 'variant must be one of plumtree, flooding, fan-out'],
     [{ fanOutAmong: 'all' }, 'fanOutAmong must be one of links, voters'],
@@ -119,13 +119,13 @@ describe('options', () => {
     [{ antiEntropyMs: 99 }, 'antiEntropyMs must be 0, for none, or at least 100'],
     [{ fanout: 3 }, 'has no option "fanout"'],
     ['plumtree', 'Options must be an object'],
-  ])('%j are refused: %s', (given, why) => {
+  ])('rejects %j with the error: %s', (given, why) => {
     expect(() => parseOptions(given)).toThrow(OptionsError);
     expect(() => parseOptions(given)).toThrow(why);
   });
 });
 
-describe('messages', () => {
+describe('gossip messages', () => {
   const id = { origin: 'x', incarnation: 1, sequence: 1 };
   const good = [
     { type: 'join' },
@@ -145,7 +145,7 @@ describe('messages', () => {
     { type: 'repair', messages: [{ message: { ...id, payload: bytes('m') }, round: 1 }], more: false },
   ];
 
-  it.each(good)('$type is read and described', (message) => {
+  it.each(good)('parses and describes a $type message', (message) => {
     const parsed = gossip.parseMessage(message, 'server');
     expect(parsed).toEqual(message);
     expect(gossip.describe(parsed).kind).toMatch(/^[A-Z]/);
@@ -162,15 +162,15 @@ describe('messages', () => {
   });
   it.each([
     ['an unknown type', { type: 'gossipp' }],
-    ['a walk without end', { type: 'forwardJoin', newNode: 'n', timeToLive: 17 }],
-    ['an id that means something to an object', { type: 'forwardJoin', newNode: '__proto__', timeToLive: 1 }],
-    ['an id with a blank', { type: 'forwardJoin', newNode: 'a 1', timeToLive: 1 }],
-    ['a third priority', { type: 'neighbor', priority: 'middle' }],
-    ['a path of too many', { type: 'shuffle', shuffle: 1, timeToLive: 1, path: nodes(18), nodes: [] }],
+    ['a time to live above the limit', { type: 'forwardJoin', newNode: 'n', timeToLive: 17 }],
+    ['the id __proto__', { type: 'forwardJoin', newNode: '__proto__', timeToLive: 1 }],
+    ['an id with a space', { type: 'forwardJoin', newNode: 'a 1', timeToLive: 1 }],
+    ['an unknown priority', { type: 'neighbor', priority: 'middle' }],
+    ['a path that is too long', { type: 'shuffle', shuffle: 1, timeToLive: 1, path: nodes(18), nodes: [] }],
     ['no path', { type: 'shuffle', shuffle: 1, timeToLive: 1, path: [], nodes: [] }],
     ['too many nodes', { type: 'shuffleReply', shuffle: 1, path: ['a'], nodes: nodes(50) }],
     ['sequence 0', { type: 'graft', message: { ...id, sequence: 0 }, round: 1 }],
-    ['a sequence that is no counter', { type: 'graft', message: { ...id, sequence: 2 ** 49 }, round: 1 }],
+    ['a sequence number above the counter limit', { type: 'graft', message: { ...id, sequence: 2 ** 49 }, round: 1 }],
     ['too many hops', { type: 'graft', message: null, round: 10_001 }],
     ['no announcement', { type: 'ihave', announcements: [] }],
     [
@@ -190,7 +190,7 @@ describe('messages', () => {
     ],
     ['a range that ends before it begins', stream([[5, 1]])],
     ['too many ranges', stream(Array.from({ length: 4_097 }, (_, i) => [3 * i + 1, 3 * i + 1]))],
-  ])('%s is refused', (_name, message) => {
+  ])('rejects a message with %s', (_name, message) => {
     expect(() => gossip.parseMessage(message, 'server')).toThrow();
   });
 });

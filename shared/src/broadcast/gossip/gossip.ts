@@ -20,7 +20,7 @@ import { onGapsTimeout } from './receipt/receive.js';
 import { createState, type FanOutState, type GossipState, type OverlayState } from './state.js';
 import { type FanOutStep, type OverlayStep, type Step, timers } from './step.js';
 
-/** A node of gossip broadcast: runs on each tab of the run. */
+/** The gossip broadcast process, which runs on every node of the run. */
 export const gossipServer: Process<GossipState, GossipMessage, GossipOptions> = {
   create: createState,
   step,
@@ -99,7 +99,10 @@ function handleFanOut(step: FanOutStep, event: ProcessEvent<GossipMessage>): voi
   }
 }
 
-/** What both kinds of node do alike: incarnations, and what its own user broadcasts, which is answered with. */
+/**
+ * Handles the events that all variants treat alike: incarnations, user requests and FIFO timeouts. Returns
+ * the local broadcasts that are ready to send.
+ */
 function broadcastsOf(
   step: Step<OverlayState> | Step<FanOutState>,
   event: ProcessEvent<GossipMessage>,

@@ -17,7 +17,10 @@ const persist: Effect<GossipMessage> = {
   ops: [{ kind: 'set', key: 'incarnation', value: 1 }],
 };
 
-/** A checker that has seen `a`, `b` and `c` start; each test then shows it a step that breaks one rule. */
+/**
+ * Wraps a checker that has seen `a`, `b` and `c` start. Each test feeds it a step that violates one
+ * invariant.
+ */
 class Watched {
   readonly checker: GossipChecker;
   readonly #states = new Map<string, OverlayState>();
@@ -36,7 +39,7 @@ class Watched {
 
   state(node: string): OverlayState {
     const state = this.#states.get(node);
-    if (state === undefined) throw new Error(`there is no ${node}`);
+    if (state === undefined) throw new Error(`unknown node ${node}`);
     return state;
   }
 
@@ -44,7 +47,7 @@ class Watched {
     return this.checker.afterStep(node, this.state(node), event, effects)?.rule ?? null;
   }
 
-  /** Makes `to` a neighbour of `from`, one way. */
+  /** Adds `to` to the active view of `from`, but not the reverse. */
   link(from: string, to: string): string | null {
     const { membership, tree } = this.state(from);
     membership.active.push({ node: to, silentRounds: 0 });
@@ -59,7 +62,7 @@ class Watched {
       this.link(from, to);
   }
 
-  /** Lets `origin` broadcast and deliver. */
+  /** Makes `origin` broadcast a message and deliver it locally. */
   broadcast(origin: string, sequence = 1): string | null {
     const message = this.message(origin, sequence);
     const propose: Event = { type: 'propose', now: 0, request: sequence, operation: message.payload };
@@ -97,19 +100,19 @@ beforeEach(() => {
   watched = new Watched();
 });
 
-describe('rules of each step', () => {
-  it('nothing has fallen in a healthy run', () => {
+describe('invariants checked after each step', () => {
+  it('reports no violation in a healthy run', () => {
     watched.linkAll();
     expect(watched.broadcast('a')).toBeNull();
     for (const node of ['b', 'c']) expect(watched.deliver(node, watched.message('a', 1))).toBeNull();
     expect(watched.quiet()).toBeNull();
   });
 
-  it('integrity: nobody asked for it', () => {
+  it('reports an integrity violation when a delivered message was never broadcast', () => {
     expect(watched.deliver('b', watched.message('a', 1))).toBe('integrity');
   });
 
-  it('no-duplication, within one life', () => {
+  it('reports a duplicate delivery within one incarnation, but not across a crash', () => {
     watched.broadcast('a');
     watched.deliver('b', watched.message('a', 1));
     expect(watched.deliver('b', watched.message('a', 1))).toBe('no-duplication');
@@ -117,21 +120,21 @@ describe('rules of each step', () => {
     expect(watched.deliver('b', watched.message('a', 1))).toBeNull();
   });
 
-  it('validity: taken on, and not delivered', () => {
+  it('reports a validity violation when an accepted broadcast is not delivered locally', () => {
     const message = watched.message('a', 1);
     const propose: Event = { type: 'propose', now: 0, request: 1, operation: message.payload };
     const reply = { type: 'reply', request: 1, result: encodeAccepted(message) } as const;
     expect(watched.see('a', propose, [reply])).toBe('validity');
   });
 
-  it('durable-incarnation: used while its write is under way', () => {
+  it('reports a broadcast that is sent before its incarnation number is durable', () => {
     watched.checker.afterCrash('a');
     watched.see('a', { type: 'start', now: 0, disk: emptyDisk }, [persist]);
     const send = { type: 'send', to: 'b', message: gossipOf(watched.message('a', 1)) } as const;
     expect(watched.see('a', tick, [send])).toBe('durable-incarnation');
   });
 
-  it('fifo: passed over what was not given up', () => {
+  it('reports a FIFO violation when a message is skipped without abandoning the gap', () => {
     watched = new Watched({ fifo: true });
     for (const sequence of [1, 2, 3, 4]) watched.broadcast('a', sequence);
     expect(watched.deliver('b', watched.message('a', 1))).toBeNull();
@@ -141,7 +144,7 @@ describe('rules of each step', () => {
     expect(watched.deliver('c', watched.message('a', 4))).toBeNull();
   });
 
-  it('views-disjoint', () => {
+  it('reports a passive view that contains a neighbour or the node itself', () => {
     watched.link('a', 'b');
     watched.state('a').membership.passive.push('b');
     expect(watched.see('a')).toBe('views-disjoint');
@@ -149,14 +152,14 @@ describe('rules of each step', () => {
     expect(watched.see('b')).toBe('views-disjoint');
   });
 
-  it('views-capped', () => {
+  it('reports an active or passive view that exceeds its maximum size', () => {
     for (const node of 'defgh') expect(watched.link('a', node)).toBeNull();
     expect(watched.link('a', 'i')).toBe('views-capped');
     for (let i = 0; i < 31; i++) watched.state('b').membership.passive.push(`n${i}`);
     expect(watched.see('b')).toBe('views-capped');
   });
 
-  it('tree-on-active-view: neither, or both', () => {
+  it('reports a neighbour that is both eager and lazy, or neither', () => {
     watched.link('a', 'b');
     const { tree } = watched.state('a');
     tree.lazy.push('b');
@@ -166,14 +169,14 @@ describe('rules of each step', () => {
     expect(watched.see('a')).toBe('tree-on-active-view');
   });
 
-  it('stores-bounded', () => {
+  it('reports too many missing messages or stored bytes', () => {
     watched.state('a').tree.missingCount = missingMax + 1;
     expect(watched.see('a')).toBe('stores-bounded');
     watched.state('b').receipt.storedBytes = 9 * 1024 * 1024;
     expect(watched.see('b')).toBe('stores-bounded');
   });
 
-  it('few-tries: one link after the other is asked for, and time stands still', () => {
+  it('reports too many connection attempts at one instant', () => {
     const connect = Array.from({ length: 100 }, () => ({ type: 'connect', peer: 'b' }) as const);
     for (let now = 1; now <= 10; now++) expect(watched.see('a', { ...tick, now }, connect)).toBeNull();
     for (let i = 0; i < 4; i++) expect(watched.see('a', { ...tick, now: 10 }, connect)).toBeNull();
@@ -181,9 +184,9 @@ describe('rules of each step', () => {
   });
 });
 
-describe('rules once all is quiet', () => {
+describe('invariants checked at quiescence', () => {
   it.each([false, true])(
-    'agreement: a neighbour keeps what was not delivered; given up is it with fifo alone (%s)',
+    'reports an undelivered message that a neighbour stores, unless abandoned under FIFO (fifo: %s)',
     (fifo) => {
       watched = new Watched({ fifo });
       watched.linkAll();
@@ -196,7 +199,7 @@ describe('rules once all is quiet', () => {
     },
   );
 
-  it('agreement: what was delivered before a crash counts for nothing', () => {
+  it('does not count deliveries from before a crash towards agreement', () => {
     watched.linkAll();
     watched.broadcast('a');
     for (const node of ['b', 'c']) watched.deliver(node, watched.message('a', 1));
@@ -205,7 +208,7 @@ describe('rules once all is quiet', () => {
     expect(watched.quiet()).toBe('agreement');
   });
 
-  it('symmetry: a neighbour does not know of it, or is not there', () => {
+  it('reports a neighbour relation that is one-sided or involves a stopped node', () => {
     watched.linkAll();
     watched.link('a', 'c');
     expect(watched.quiet()).toBe('symmetry');
@@ -214,7 +217,7 @@ describe('rules once all is quiet', () => {
     expect(watched.quiet(['a', 'b'])).toBe('symmetry');
   });
 
-  it('symmetry: whoever has just been told has a few keepalives’ time', () => {
+  it('tolerates a one-sided neighbour relation for three keepalive rounds after a DISCONNECT', () => {
     watched.linkAll();
     watched.link('a', 'c');
     watched.see('c', tick, [{ type: 'send', to: 'a', message: { type: 'disconnect' } }]);
@@ -224,7 +227,7 @@ describe('rules once all is quiet', () => {
     expect(watched.quiet()).toBe('symmetry');
   });
 
-  it('symmetry: whoever was asked to be a neighbour may have said yes already', () => {
+  it('tolerates a one-sided neighbour relation while a NEIGHBOR request is outstanding', () => {
     watched.linkAll();
     watched.link('a', 'c');
     watched.state('c').membership.requests.push({ peer: 'a', ask: 'low', sent: true, deadlineAt: 0 });
@@ -232,7 +235,7 @@ describe('rules once all is quiet', () => {
     expect(watched.quiet()).toBeNull();
   });
 
-  it('connectivity', () => {
+  it('reports a node that the active views do not connect to the others', () => {
     watched.link('a', 'b');
     watched.link('b', 'a');
     watched.see('c');
@@ -240,7 +243,7 @@ describe('rules once all is quiet', () => {
     expect(watched.quiet(['a', 'b'])).toBeNull();
   });
 
-  describe('spanning-tree, after a broadcast that began when all was quiet', () => {
+  describe('the spanning-tree invariant after a broadcast that started at quiescence', () => {
     const spread = (sequence: number): void => {
       watched.broadcast('a', sequence);
       for (const node of ['b', 'c']) watched.deliver(node, watched.message('a', sequence));
@@ -259,7 +262,7 @@ describe('rules once all is quiet', () => {
       spread(1);
     });
 
-    it('a link is superfluous, or eager at one end alone, or one is missing', () => {
+    it('reports an eager link that is redundant, one-sided or missing', () => {
       expect(watched.quiet()).toBe('spanning-tree');
       makeLazy('a', 'c');
       expect(watched.quiet()).toBe('spanning-tree');
@@ -270,7 +273,7 @@ describe('rules once all is quiet', () => {
       expect(watched.quiet()).toBe('spanning-tree');
     });
 
-    it('nothing is promised of two broadcasts at a time, nor where the tree was optimised, an earlier one asked for or neighbours have changed since', () => {
+    it('skips the check after concurrent broadcasts, an optimisation, an old GRAFT or a membership change', () => {
       spread(2);
       expect(watched.quiet()).toBeNull();
       spread(3);
@@ -295,7 +298,7 @@ describe('rules once all is quiet', () => {
     });
   });
 
-  it('fan-out gossip promises others nothing', () => {
+  it('checks nothing at quiescence for fan-out gossip', () => {
     watched = new Watched();
     const checker = new GossipChecker(['a', 'b'], parseOptions({ variant: 'fan-out' }));
     expect(checker.atQuiescence(['a', 'b'])).toBeNull();

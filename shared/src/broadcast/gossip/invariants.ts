@@ -18,43 +18,49 @@ import { TreeWatch } from './tree-watch.js';
 
 const sentences = {
   ...sharedSentences,
-  'no-duplication': 'No node delivers a broadcast twice in one life.',
-  validity: 'A node that takes on a broadcast delivers it itself at once.',
-  'durable-incarnation': 'An incarnation is durable before anything is broadcast under it.',
-  fifo: 'With fifo, what a life of an origin broadcasts is delivered in that order, and passed over only when given up.',
-  'views-disjoint': 'Active and passive view share nobody, name nobody twice, and never the node itself.',
-  'views-capped': 'Neither view grows beyond its size.',
-  'tree-on-active-view': 'Eager and lazy links are disjoint, and together the active view.',
-  'stores-bounded': 'Everything that a node keeps stays within its bound.',
-  'few-tries': 'Whoever finds nobody asks for few links at a time, and tries again later.',
-  agreement: 'Once all is quiet, what a node still keeps all its neighbours have delivered.',
-  symmetry: 'Once all is quiet, whoever is a neighbour has that neighbour, too, and is there.',
-  connectivity: 'Once all is quiet, the active views connect all nodes.',
+  'no-duplication': 'No node delivers a broadcast twice in one incarnation.',
+  validity: 'A node that accepts a broadcast delivers it locally at once.',
+  'durable-incarnation': 'An incarnation number is durable before any broadcast uses it.',
+  fifo: 'With the fifo option, broadcasts from one incarnation of an origin are delivered in order, and skipped only after their gap is abandoned.',
+  'views-disjoint': 'The active and passive views are disjoint, have no duplicates, and never contain the node itself.',
+  'views-capped': 'Neither view exceeds its maximum size.',
+  'tree-on-active-view': 'The eager and lazy peers are disjoint and together form the active view.',
+  'stores-bounded': 'Every collection that a node keeps stays within its limit.',
+  'few-tries': 'A node that reaches no peers makes a limited number of connection attempts and retries later.',
+  agreement: 'At quiescence, every message that a node still stores has been delivered by all its neighbours.',
+  symmetry: 'At quiescence, active views are symmetric and contain only running nodes.',
+  connectivity: 'At quiescence, the active views connect all nodes.',
   'spanning-tree':
-    'After a broadcast that nothing has disturbed the eager links are one tree: they connect all nodes, and none is superfluous.',
+    'After an undisturbed broadcast, the eager links form a spanning tree.',
 } as const;
 
 type Rule = keyof typeof sentences;
 
-/** Links that a node may ask for at one moment: a full passive view, and some contacts, may fail it one after the other. */
+/**
+ * Maximum number of connection attempts by one node at one instant. A full passive view and some contacts may
+ * all fail in a row.
+ */
 const triesMax = 512;
 
-/** What is known of one node's present life. */
+/** The checker's record of a node since its last start. */
 type Life = {
-  /** The incarnation whose write is under way, and the one that is durable. */
+  /** The incarnation number that is being written. `durable` is the one already on disk. */
   claimed: number;
   durable: number;
-  /** With fifo: the last sequence of each stream that was delivered. */
+  /** With the `fifo` option, the last delivered sequence number of each stream. */
   readonly last: Map<string, number>;
-  /** Sequences given up, by stream. */
+  /** The abandoned ranges of sequence numbers, by stream. */
   readonly givenUp: Map<string, [number, number][]>;
-  /** Names of the messages that it keeps. */
+  /** The keys of the messages that the node stores. */
   kept: readonly string[];
-  /** How many links it has asked for at this moment of its clock. */
+  /** The number of connection attempts that the node has made at local time `at`. */
   tries: { readonly at: number; count: number };
 };
 
-/** What each variant promises; fan-out gossip reaches others with some probability alone. */
+/**
+ * Checks the invariants of each gossip variant. Fan-out gossip reaches other nodes only with some
+ * probability, so agreement is not checked for it.
+ */
 export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> {
   readonly rules = rulesOf(sentences);
   readonly #options: GossipOptions;
@@ -133,24 +139,25 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
       if (effect.type === 'send' && effect.message.type === 'gossip') {
         const { origin, incarnation } = effect.message.message;
         if (origin === node && incarnation > life.durable && incarnation >= life.claimed)
-          return broken('durable-incarnation', `it sends a broadcast of its incarnation ${incarnation}`);
+          return broken('durable-incarnation', `it sends a broadcast before incarnation ${incarnation} is durable`);
       }
       if (effect.type !== 'indicate' || !isDelivery(effect.output)) continue;
       const { output } = effect;
       if (output.origin === node && output.incarnation === life.claimed) {
         own += 1;
         if (life.durable < life.claimed)
-          return broken('durable-incarnation', `it delivers its own ${broadcastName(output)} before that`);
+          return broken('durable-incarnation', `it delivers its own ${broadcastName(output)} before the incarnation is durable`);
       }
       const order = this.#options.fifo ? outOfOrder(life, output) : null;
       if (order !== null) return order;
     }
-    return own < taken ? broken('validity', `it took on ${taken} and delivered ${own} of its own`) : null;
+    return own < taken ? broken('validity', `it accepted ${taken} broadcasts but delivered only ${own} of them`) : null;
   }
 
   /**
-   * A message that a neighbour keeps can be had, and so must have been. Only with fifo may it be given up: others wait for it.
-   * Without anti-entropy nothing finds what both the tree and its announcements have missed.
+   * Checks that each node has delivered every message that a neighbour stores, unless it abandoned the gap
+   * under the `fifo` option. The check is skipped without anti-entropy, because nothing else recovers a
+   * message that both push and announcements missed.
    */
   #judgeAgreement(remaining: readonly NodeId[]): Violation | null {
     if (this.#options.antiEntropyMs === 0) return null;
@@ -163,7 +170,7 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
           return {
             rule: 'agreement',
             node,
-            why: `it has not delivered ${name}, which its neighbour ${at} keeps`,
+            why: `it has not delivered ${name}, which its neighbour ${at} stores`,
           };
         }
       }
@@ -199,7 +206,7 @@ function triesWithoutEnd(life: Life, now: number, effects: readonly Effect<Gossi
   life.tries.count += effects.filter(({ type }) => type === 'connect').length;
   return life.tries.count <= triesMax
     ? null
-    : broken('few-tries', `it has asked for ${life.tries.count} links at once`);
+    : broken('few-tries', `it has requested ${life.tries.count} links at once`);
 }
 
 function outOfOrder(
@@ -222,7 +229,7 @@ function boundsBroken({ receipt, options }: GossipState): Broken | null {
     ['stored bytes', receipt.storedBytes, options.storedBytesMax],
     ['held messages', receipt.heldCount, heldMax],
     [
-      'lives of an origin',
+      'incarnations of an origin',
       Math.max(0, ...Object.values(receipt.lives).map((lives) => lives.length)),
       incarnationsMax,
     ],
@@ -236,10 +243,10 @@ function tooMany(
   sizes: readonly (readonly [what: string, size: number, max: number])[],
 ): Broken | null {
   const beyond = sizes.find(([, size, max]) => size > max);
-  return beyond === undefined ? null : broken(rule, `it has ${beyond[1]} ${beyond[0]}, at most ${beyond[2]}`);
+  return beyond === undefined ? null : broken(rule, `it has ${beyond[1]} ${beyond[0]}, but the limit is ${beyond[2]}`);
 }
 
-/** What holds after every step at a node of the overlay. */
+/** Checks the overlay invariants that must hold at a node after every step. */
 function overlayBroken({ self, membership, tree, options }: OverlayState): Broken | null {
   const active = membership.active.map(({ node }) => node);
   const { passive, lost, requests } = membership;

@@ -1,46 +1,62 @@
-/** Of a node's id. */
+/** Maximum length of a node id. */
 export const idLengthMax = 64;
-/** Announcements in one message; more go in the next. */
+/** Maximum number of announcements in one IHAVE message. Further ones go into the next message. */
 export const announcementsMax = 256;
-/** Streams in one digest, and their ranges together; the next one goes on where it ended. */
+/**
+ * Maximum number of streams in one digest, and of their ranges in total. The next digest continues where this
+ * one ended.
+ */
 export const digestStreamsMax = 256;
 export const digestRangesMax = 4_096;
 /**
- * Ranges of one stream: beyond, the oldest gap is given up. By then its origin has sent twice as many messages after those that are
- * missing, and neighbours that keep the usual number have let them go.
+ * Maximum number of received ranges per stream. Beyond this, the oldest gap is abandoned. By then the origin
+ * has sent at least twice this many later messages, so neighbours with the default store size have evicted
+ * the missing ones.
  */
 export const rangesMax = 4_096;
-/** Messages and bytes in one repair: two of the largest payloads fit. */
+/** Maximum number of messages and of bytes in one repair message. Two of the largest payloads fit. */
 export const repairMessagesMax = 64;
 export const repairBytesMax = 128 * 1024;
-/** Hops that a message may say it has made; an honest one has made a few dozen at most. */
+/** Maximum hop count that a message may claim. Real messages make a few dozen hops at most. */
 export const roundMax = 10_000;
 
-/** Lives of one origin that are told apart; of older ones nothing is kept or delivered any more. */
+/**
+ * Maximum number of incarnations tracked per origin. Messages from older ones are neither stored nor
+ * delivered.
+ */
 export const incarnationsMax = 64;
-/** Origins that are known; messages of more are not taken. */
+/** Maximum number of known origins. Messages from further origins are ignored. */
 export const originsMax = 16_384;
-/** Messages that were announced, or asked for, and have not come. */
+/** Maximum number of messages that have been announced or requested but not yet received. */
 export const missingMax = 2_048;
-/** Announcements of one peer among them. */
+/** Maximum number of missing messages that one peer may have announced. */
 export const missingPerPeerMax = 512;
-/** GRAFTs of one peer that are answered with a message within `graftWindowMs`. */
+/** Maximum number of GRAFT messages from one peer that are answered within `rateLimitWindowMs`. */
 export const graftAnswersMax = 256;
 export const graftWindowMs = 1_000;
-/** Digests of one peer that are answered within the same window. */
+/** Maximum number of digests from one peer that are answered within `rateLimitWindowMs`. */
 export const digestAnswersMax = 32;
-/** With fifo: messages that wait for earlier ones of their sender. Beyond, what the oldest waits for is given up before its time. */
+/**
+ * With the `fifo` option, the maximum number of messages held back for earlier ones. Beyond this, the oldest
+ * gap is abandoned early.
+ */
 export const heldMax = 4_096;
-/** Broadcasts of this node's user that wait for the incarnation to be durable. */
+/** Maximum number of local broadcasts that wait for the incarnation number to become durable. */
 export const waitingMax = 256;
 
-/** Peers that failed and may come back. */
+/** Maximum number of failed peers remembered in case they return. */
 export const lostMax = 30;
-/** The longest that tries to reach them, or to fill the active view, lie apart, in multiples of `repairMs`. */
+/**
+ * Maximum interval between attempts to reach failed peers or to fill the active view, in multiples of
+ * `repairMs`.
+ */
 export const backoffMax = 16;
-/** Candidates that may refuse before the next try has to wait. */
+/**
+ * Number of refusals after which a node stops asking candidates until its next attempt to fill the active
+ * view.
+ */
 export const refusalsMax = 5;
-/** Contacts that are asked to take this node in before the next try has to wait. */
+/** Maximum number of contacts that a node asks to JOIN before it waits for the next repair. */
 export const triedMax = 32;
-/** Peers that are asked at the same time, whoever wants it. */
+/** Maximum number of outstanding JOIN and NEIGHBOR requests. */
 export const requestsMax = 8;

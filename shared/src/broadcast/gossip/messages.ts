@@ -1,29 +1,44 @@
 import type { BroadcastId, NodeId } from '../../core/index.js';
 
-/** The sender's name comes with every message, authenticated by the host: it needs no field. */
+/**
+ * Gossip messages have no sender field, because the runtime supplies the authenticated sender with each
+ * message.
+ */
 
 export type MessageId = BroadcastId;
 export type Broadcast = MessageId & { readonly payload: Uint8Array };
-/** One life of an origin: what it broadcasts in it is one stream. */
+/** Identifies a stream: the broadcasts of one origin in one incarnation. */
 export type Life = Pick<MessageId, 'origin' | 'incarnation'>;
 
-/** HyParView: takes its sender into the overlay (Algorithm 1). Answered by `neighborReply`. */
+/**
+ * HyParView's JOIN, which asks a contact to add the sender to the overlay (Algorithm 1). The answer is a
+ * `neighborReply`.
+ */
 export type Join = { readonly type: 'join' };
-/** Walks through the active views on behalf of the newcomer. */
+/** HyParView's FORWARDJOIN, which takes a random walk through the active views on behalf of a new node. */
 export type ForwardJoin = {
   readonly type: 'forwardJoin';
   readonly newNode: NodeId;
   readonly timeToLive: number;
 };
-/** May I be your neighbour? `high` is never refused: its sender has no neighbour, or comes from outside the views. */
+/**
+ * HyParView's NEIGHBOR, which asks to enter the receiver's active view. A `high` priority request is never
+ * refused. It is used when the sender has no neighbours or the receiver is outside its views.
+ */
 export type Neighbor = { readonly type: 'neighbor'; readonly priority: Priority };
 export type Priority = 'high' | 'low';
 export type NeighborReply = { readonly type: 'neighborReply'; readonly accepted: boolean };
-/** You are not in my active view, or not any more. */
+/** HyParView's DISCONNECT, which states that the receiver is not in the sender's active view. */
 export type Disconnect = { readonly type: 'disconnect' };
-/** You are in my active view. Each sends it to each neighbour, so that a link that is cut shows. */
+/**
+ * States that the receiver is in the sender's active view. Nodes send it to each neighbour periodically to
+ * detect broken links.
+ */
 export type Keepalive = { readonly type: 'keepalive' };
-/** Walks through the active views; `path` are the nodes that it came by, from the one that began it to its sender. */
+/**
+ * HyParView's SHUFFLE, which takes a random walk through the active views. `path` lists the nodes visited,
+ * from the initiator to the sender.
+ */
 export type Shuffle = {
   readonly type: 'shuffle';
   readonly shuffle: number;
@@ -31,7 +46,10 @@ export type Shuffle = {
   readonly path: readonly NodeId[];
   readonly nodes: readonly NodeId[];
 };
-/** Goes the same way back; `path` is what is left of it. */
+/**
+ * HyParView's SHUFFLEREPLY, which travels back along the shuffle's path. `path` lists the nodes still to
+ * visit.
+ */
 export type ShuffleReply = {
   readonly type: 'shuffleReply';
   readonly shuffle: number;
@@ -40,8 +58,8 @@ export type ShuffleReply = {
 };
 
 /**
- * Plumtree: a message, `round` hops from its origin (Algorithm 1). `isRepair`: somebody had missed it, and it came by a
- * comparison of digests; it follows the tree, and says nothing about it.
+ * Plumtree's GOSSIP, which carries a broadcast that is `round` hops from its origin (Algorithm 1). `isRepair`
+ * marks a message recovered by anti-entropy, which follows the tree but does not change it.
  */
 export type Gossip = {
   readonly type: 'gossip';
@@ -51,19 +69,23 @@ export type Gossip = {
 };
 export type Announcement = MessageId & { readonly round: number };
 export type IHave = { readonly type: 'ihave'; readonly announcements: readonly Announcement[] };
-/** Be my neighbour in the tree, and send this one; `message` null is the optimisation's, which needs no message (Algorithm 4). */
+/**
+ * Plumtree's GRAFT, which makes the link eager and requests a message. `message` is null when the GRAFT only
+ * optimises the tree (Algorithm 4).
+ */
 export type Graft = { readonly type: 'graft'; readonly message: MessageId | null; readonly round: number };
 export type Prune = { readonly type: 'prune' };
 
-/** What was received of one life of an origin: disjoint ranges `[first, last]` of sequences, rising. */
+/** The sequence numbers received from one stream, as disjoint ascending `[first, last]` ranges. */
 export type StreamDigest = {
   readonly origin: NodeId;
   readonly incarnation: number;
   readonly ranges: readonly (readonly [number, number])[];
 };
 /**
- * Everything that its sender has received of the streams after `after`, up to and with `upTo`, in their order; null for no
- * bound. Answered by `repair` with what the sender lacks, and by a digest where it has what the answerer lacks.
+ * Lists what the sender has received in the streams whose keys are above `after` and at most `upTo` (null
+ * means unbounded). The receiver answers with a `repair` of the messages that the sender lacks, and with its
+ * own digest if it lacks any itself.
  */
 export type Digest = {
   readonly type: 'digest';
@@ -72,10 +94,10 @@ export type Digest = {
   readonly streams: readonly StreamDigest[];
   readonly isReply: boolean;
 };
-/** Streams after one of them, up to and with another, in their order. */
+/** The range of stream keys that a digest covers: above `after` and up to and including `upTo`. */
 export type DigestPart = Pick<Digest, 'after' | 'upTo'>;
 export type Missed = { readonly message: Broadcast; readonly round: number };
-/** Messages that the other had missed; `more` would not fit. */
+/** Carries messages that the receiver's digest showed to be missing. `more` is true if some did not fit. */
 export type Repair = {
   readonly type: 'repair';
   readonly messages: readonly Missed[];
@@ -94,7 +116,7 @@ export type MembershipMessage =
 export type TreeMessage = Gossip | IHave | Graft | Prune | Digest | Repair;
 export type GossipMessage = MembershipMessage | TreeMessage;
 
-/** The key by which a stream, one life of an origin, is kept and ordered. */
+/** Returns the key under which a stream (one incarnation of an origin) is stored and sorted. */
 export function streamKey({ origin, incarnation }: Life): string {
   return `${origin} ${incarnation}`;
 }
@@ -103,12 +125,12 @@ export function isOf(message: MessageId, { origin, incarnation }: Life): boolean
   return message.origin === origin && message.incarnation === incarnation;
 }
 
-/** The key by which a message is kept. */
+/** Returns the key under which a message is stored. */
 export function messageKey({ origin, incarnation, sequence }: MessageId): string {
   return `${origin} ${incarnation} ${sequence}`;
 }
 
-/** The id alone, without what else the object holds. */
+/** Returns a copy with only the id fields. */
 export function idOf({ origin, incarnation, sequence }: MessageId): MessageId {
   return { origin, incarnation, sequence };
 }

@@ -2,7 +2,10 @@ import { namesShown, noLog, type Observation } from '../../core/index.js';
 import { deliveredShown } from '../common/observe.js';
 import type { GossipState } from './state.js';
 
-/** What the screen shows of a node: its views, its links of the tree, and what has come of each origin. */
+/**
+ * Returns the summary of a node that the UI displays: its views, its tree links and its message counts per
+ * origin.
+ */
 export function observe(state: GossipState): Observation {
   const { origin, receipt } = state;
   const counts = new Map<string, number>();

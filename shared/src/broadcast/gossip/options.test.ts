@@ -17,7 +17,7 @@ test('the README lists each option with its default and its range', () => {
       );
 });
 
-test('the simulator draws every option, from one end of what is allowed to the other', () => {
+test('samples the minimum, default and maximum of every option', () => {
   const drawn = Array.from({ length: 400 }, (_, seed) => drawOptions(seedRandom(seed, 'options')));
   for (const [name, option] of Object.entries(known)) {
     const values = new Set(drawn.map((options) => options[name as keyof typeof known]));

@@ -1,61 +1,85 @@
 import { OptionsError, parseNamed } from '../../core/index.js';
 import { payloadBytesLimit } from '../common/schemas.js';
 
-/** How messages are spread: Plumtree and flooding over HyParView's active views, fan-out to peers at random without them. */
+/**
+ * The dissemination algorithms. Plumtree and flooding use HyParView's active views, while fan-out sends to
+ * random peers without an overlay.
+ */
 export const variants = ['plumtree', 'flooding', 'fan-out'] as const;
 export type Variant = (typeof variants)[number];
-/** The peers that fan-out gossip draws from: those that it has a link to, or all that the run began with. */
+/** The sets from which fan-out gossip can pick peers: the connected peers, or all voters of the run. */
 export const fanOutPeers = ['links', 'voters'] as const;
 export type FanOutPeers = (typeof fanOutPeers)[number];
 
-/** Times are in ms of the lab's clock. A field's name is its unit's. */
+/**
+ * Options of gossip broadcast. Durations are in milliseconds of cluster time, and each field's name includes
+ * its unit.
+ */
 export type GossipOptions = {
   readonly variant: Variant;
-  /** Deliver each life's messages of a sender in the order in which it sent them. */
+  /** Delivers the messages from each incarnation of an origin in the order in which they were sent. */
   readonly fifo: boolean;
   readonly fanOutAmong: FanOutPeers;
   readonly activeViewMax: number;
   readonly passiveViewMax: number;
-  /** ARWL: hops of a JOIN's walks, and of a shuffle's. */
+  /** HyParView's active random walk length (ARWL): the number of hops of a FORWARDJOIN or a SHUFFLE. */
   readonly activeWalkLength: number;
-  /** PRWL: with so many hops left, the node that a JOIN's walk comes to takes the newcomer into its passive view. */
+  /**
+   * HyParView's passive random walk length (PRWL). A node that receives a FORWARDJOIN with this many hops
+   * left adds the new node to its passive view.
+   */
   readonly passiveWalkLength: number;
-  /** How many of each view a shuffle carries (k_a and k_p). */
+  /**
+   * Number of nodes from the active view and from the passive view that a shuffle carries (the paper's k_a
+   * and k_p).
+   */
   readonly shuffleActive: number;
   readonly shufflePassive: number;
   readonly shuffleMs: number;
   readonly keepaliveMs: number;
-  /** A neighbour that was not heard for so many keepalives and one more has failed. */
+  /**
+   * A neighbour is considered failed after it has been silent for more than this many keepalive intervals
+   * plus one.
+   */
   readonly keepaliveMissesMax: number;
-  /** How long a candidate may take to answer. */
+  /** How long to wait for the answer to a JOIN or NEIGHBOR request. */
   readonly neighborTimeoutMs: number;
-  /** Between two tries to fill the active view; doubled while they come to nothing. */
+  /** Interval between attempts to fill the active view. It doubles while the attempts fail. */
   readonly repairMs: number;
-  /** How long announcements wait for others to go with them. */
+  /** How long announcements are delayed so that they can be sent together. */
   readonly lazyPushMs: number;
-  /** Plumtree's two timeouts: for a message that was announced, and for one that was asked for. */
+  /**
+   * Plumtree's two timeouts: how long to wait for a message after its IHAVE, and after requesting it with
+   * GRAFT.
+   */
   readonly ihaveTimeoutMs: number;
   readonly graftTimeoutMs: number;
-  /** By how many hops a lazy link must be shorter to take the place of the eager one; 0 turns this off. */
+  /**
+   * Number of hops that a lazy link must save in order to replace the eager link. Zero disables this
+   * optimisation.
+   */
   readonly optimizationThreshold: number;
-  /** Between two comparisons with a random neighbour of what was received; 0 turns them off. */
+  /** Interval between digest exchanges with a random neighbour. Zero disables anti-entropy. */
   readonly antiEntropyMs: number;
-  /** Fan-out gossip sends to ln N and so many more. */
+  /** Fan-out gossip sends each message to ln N peers plus this many. */
   readonly fanOutExtra: number;
   readonly storedMessagesMax: number;
   readonly storedBytesMax: number;
   readonly payloadBytesMax: number;
-  /** With fifo: how long a message waits for an earlier one before that is given up. */
+  /** With the `fifo` option, how long a message waits for an earlier one before the gap is abandoned. */
   readonly fifoGapMs: number;
 };
 
-/** More often than this digests would be most of what is sent. */
+/** Minimum anti-entropy interval. At shorter intervals, digests would make up most of the traffic. */
 export const antiEntropyMsMin = 100;
 
-/** Within these ends an overlay forms, heals and brings everything to everybody: the simulator draws from all of it. */
+/**
+ * The defaults and ranges of the options. The overlay must form, heal and deliver everything across these
+ * ranges, because the simulator samples all of them.
+ */
 export const known = {
   fifo: false,
-  /** Of two neighbours each an overlay is made of rings, which nothing joins. */
+  /** With only two neighbours per node, the overlay can split into separate rings. */
   activeViewMax: { byDefault: 5, min: 3, max: 32 },
   passiveViewMax: { byDefault: 30, min: 4, max: 128 },
   activeWalkLength: { byDefault: 6, min: 1, max: 16 },
@@ -79,7 +103,10 @@ export const known = {
   fifoGapMs: { byDefault: 30_000, min: 1_000, max: 60_000 },
 } as const;
 
-/** Checks what a user gave and fills in defaults. Throws `OptionsError` with what to do. */
+/**
+ * Validates user-supplied options and fills in defaults. Throws an `OptionsError` that explains how to fix
+ * invalid ones.
+ */
 export function parseOptions(given: unknown): GossipOptions {
   const { words, rest } = takeWords(given);
   const options: GossipOptions = {
@@ -88,14 +115,14 @@ export function parseOptions(given: unknown): GossipOptions {
     ...parseNamed('gossip', known, rest),
   };
   if (options.passiveWalkLength > options.activeWalkLength) {
-    throw new OptionsError('passiveWalkLength must not be above activeWalkLength: no walk would come to it.');
+    throw new OptionsError('passiveWalkLength must not be above activeWalkLength, because no walk would reach it.');
   }
   if (options.antiEntropyMs > 0 && options.antiEntropyMs < antiEntropyMsMin) {
     throw new OptionsError(`antiEntropyMs must be 0, for none, or at least ${antiEntropyMsMin}.`);
   }
   if (options.payloadBytesMax > options.storedBytesMax) {
     throw new OptionsError(
-      'storedBytesMax must not be below payloadBytesMax, or a message could not be kept.',
+      'storedBytesMax must not be below payloadBytesMax, or a message could not be stored.',
     );
   }
   return options;
@@ -103,7 +130,7 @@ export function parseOptions(given: unknown): GossipOptions {
 
 export const defaultOptions: GossipOptions = parseOptions({});
 
-/** The options that are one of a few words, apart from the others. */
+/** Separates the options whose values are strings from the numeric and boolean ones. */
 function takeWords(given: unknown): { words: { readonly [name: string]: unknown }; rest: unknown } {
   if (typeof given !== 'object' || given === null || Array.isArray(given)) return { words: {}, rest: given };
   const { variant, fanOutAmong, ...rest }: { readonly [name: string]: unknown } = { ...given };

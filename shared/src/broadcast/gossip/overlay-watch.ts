@@ -3,15 +3,21 @@ import type { GossipMessage } from './messages.js';
 import type { OverlayState } from './state.js';
 import { timers } from './step.js';
 
-/** Keepalives that the other sends before it must know that it is no neighbour any more: by then it has been told twice. */
+/**
+ * Number of keepalive rounds after which a dropped neighbour must have noticed. By then it has been sent
+ * DISCONNECT twice.
+ */
 const ticksMax = 3;
 
-/** Watches the active views of all nodes: what only shows when one looks at two of them. */
+/** Checks the invariants that involve the active views of several nodes: symmetry and connectivity. */
 export class OverlayWatch {
   readonly #active = new Map<NodeId, readonly NodeId[]>();
-  /** The peers that each node has asked to be neighbours, and that have not answered. */
+  /** For each node, the peers that have not yet answered its JOIN or NEIGHBOR request. */
   readonly #asked = new Map<NodeId, readonly NodeId[]>();
-  /** For each DISCONNECT on its way, `from to`: the keepalives that `to` has sent since. */
+  /**
+   * For each DISCONNECT in flight, keyed by `from to`, the number of keepalive rounds that `to` has run
+   * since.
+   */
   readonly #leaving = new Map<string, number>();
 
   see(
@@ -34,7 +40,7 @@ export class OverlayWatch {
     for (const effect of effects) {
       if (effect.type !== 'send' || effect.message.type !== 'disconnect') continue;
       const pair = `${node} ${effect.to}`;
-      // Told again, it has had its time all the same.
+      // A repeated DISCONNECT does not restart the grace period.
       if (!this.#leaving.has(pair)) this.#leaving.set(pair, 0);
     }
   }
@@ -64,12 +70,12 @@ export class OverlayWatch {
     for (const node of remaining) {
       for (const other of this.#active.get(node) ?? []) {
         if (!remaining.includes(other))
-          return { rule: 'symmetry', node, why: `its neighbour ${other} is not there` };
+          return { rule: 'symmetry', node, why: `its neighbour ${other} is not running` };
         if (this.#active.get(other)?.includes(node) === true) continue;
-        // One of the two knows already, and the other is about to hear of it.
+        // The asymmetry is temporary, because a reply or a DISCONNECT is in flight.
         if (this.#asked.get(other)?.includes(node) === true || this.#leaving.has(`${other} ${node}`))
           continue;
-        return { rule: 'symmetry', node, why: `its neighbour ${other} does not have it` };
+        return { rule: 'symmetry', node, why: `it is not in the active view of its neighbour ${other}` };
       }
     }
     return null;
@@ -84,6 +90,6 @@ export class OverlayWatch {
     }
     const lone = remaining.find((node) => !reached.has(node));
     if (lone === undefined) return null;
-    return { rule: 'connectivity', node: lone, why: `no neighbours lead from ${first} to it` };
+    return { rule: 'connectivity', node: lone, why: `it is not reachable from ${first} through active views` };
   }
 }

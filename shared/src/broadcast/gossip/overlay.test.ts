@@ -5,7 +5,9 @@ import { parseOptions } from './options.js';
 
 const whole = { connected: 1, asymmetric: 0 };
 
-/** Nodes that know each other by name, as the voters of a run do, and begin at the same moment. */
+/**
+ * Creates a network whose nodes all know each other, like the voters of a run, and start at the same time.
+ */
 function labOf(nodes: number, options: object = {}, more: Partial<LabOptions> = {}): Lab {
   return new Lab({
     nodes,
@@ -19,7 +21,7 @@ function labOf(nodes: number, options: object = {}, more: Partial<LabOptions> = 
   });
 }
 
-/** Nothing goes between the two sides, though links stand. */
+/** Drops all messages between the two sides while leaving the links up. */
 function cut(lab: Lab, left: readonly LabNode[], right: readonly LabNode[]): void {
   for (const { id: a } of left) for (const { id: b } of right) lab.cuts.add(`${a} ${b}`).add(`${b} ${a}`);
 }
@@ -29,16 +31,16 @@ function neighboursOf(lab: Lab, { state }: LabNode): readonly LabNode[] {
   return lab.nodes.filter(({ id }) => active.includes(id));
 }
 
-/** Says one thing, and checks that all who are up have heard it some seconds later. */
+/** Broadcasts one message and expects every running node to deliver it within five seconds. */
 function expectToReachAll(lab: Lab, from?: LabNode): void {
   const spread = lab.broadcast(from);
   lab.runFor(5_000);
   expect(spread.delivered).toBe(lab.up.length);
 }
 
-describe('an overlay', () => {
+describe('the HyParView overlay', () => {
   test.each([true, false])(
-    'is one within seconds when forty nodes join at once (each knows all others: %s)',
+    'becomes connected within seconds when forty nodes join at once (all nodes known: %s)',
     (knowsAll) => {
       const lab = labOf(40, {}, { knowsAll });
       lab.runFor(5_000);
@@ -47,7 +49,7 @@ describe('an overlay', () => {
     },
   );
 
-  test('takes a newcomer in whose contact dies in the middle of its join', () => {
+  test('admits a new node whose contact crashes during the join', () => {
     for (const afterMs of [0, 20, 60, 100, 200]) {
       const lab = labOf(10);
       const newcomer = lab.nodes[9];
@@ -68,7 +70,7 @@ describe('an overlay', () => {
     }
   });
 
-  test('is one again after all its nodes have crashed and started at once', () => {
+  test('reconnects after all nodes crash and restart together', () => {
     const lab = labOf(20);
     lab.runFor(10_000);
     for (const node of lab.nodes) lab.crash(node);
@@ -79,7 +81,7 @@ describe('an overlay', () => {
     expectToReachAll(lab);
   });
 
-  test('becomes one out of two groups that started apart', () => {
+  test('merges two groups that started on opposite sides of a partition', () => {
     const lab = labOf(24);
     cut(lab, lab.nodes.slice(0, 12), lab.nodes.slice(12));
     lab.runFor(60_000);
@@ -92,7 +94,7 @@ describe('an overlay', () => {
     expect(said.map(({ delivered }) => delivered)).toEqual([24, 24]);
   });
 
-  test('finds others for a node whose neighbours have all frozen, and all that it knew besides', () => {
+  test('finds new neighbours for a node whose active and passive views have all become unresponsive', () => {
     const lab = labOf(40, { passiveViewMax: 8 });
     lab.runFor(20_000);
     const [node] = lab.nodes;
@@ -110,7 +112,7 @@ describe('an overlay', () => {
     expect(neighboursOf(lab, node).every((neighbour) => others.includes(neighbour))).toBe(true);
   });
 
-  test('brings what is said after hours of silence to everybody', () => {
+  test('delivers a broadcast to all nodes after two idle hours', () => {
     const lab = labOf(8, { keepaliveMs: 10_000, shuffleMs: 60_000, repairMs: 5_000, antiEntropyMs: 10_000 });
     lab.runFor(2 * 3_600_000);
     expect(shapeOf(lab)).toMatchObject(whole);
@@ -119,7 +121,7 @@ describe('an overlay', () => {
     expect(spread.delivered).toBe(8);
   });
 
-  test('gives a node that was away for 6,000 broadcasts all of them', () => {
+  test('delivers all 6,000 missed broadcasts to a node after a partition heals', () => {
     const lab = labOf(3, { storedMessagesMax: 8_192 });
     lab.runFor(5_000);
     const [first, , away] = lab.nodes;

@@ -9,12 +9,12 @@ import type { GossipOptions } from './options.js';
 import { describe, parseMessage } from './schemas.js';
 import type { GossipState } from './state.js';
 
-/** Gossip broadcast, as host and simulator know it. */
+/** The protocol definition of gossip broadcast that the runtime and the simulator use. */
 export const gossip: Protocol<GossipState, never, GossipMessage, GossipOptions> = {
   ...facts,
   instances: { server: { ...facts.instances.server, process: gossipServer } },
   parseMessage,
-  // Every participant delivers and relays broadcasts, with or without a vote.
+  // Every participant delivers and relays broadcasts, whether or not it is a voter.
   senderOf: () => 'participant',
   forgery: { ...facts.forgery, ...forgery },
   describe,

@@ -2,7 +2,10 @@ import type { SayingLater } from '../../core/index.js';
 import { sayingOf } from '../common/sayings.js';
 import type { GossipMessage } from './messages.js';
 
-/** What an origin may say to nobody otherwise: it alone sends a broadcast that has made no hop. */
+/**
+ * Returns the claims in a message for equivocation detection. Only broadcasts with hop count 0 count, because
+ * only those come directly from their origin.
+ */
 export function sayings(message: GossipMessage): readonly SayingLater[] {
   switch (message.type) {
     case 'gossip':

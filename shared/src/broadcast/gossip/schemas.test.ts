@@ -20,20 +20,20 @@ test.each([
     ]),
   ],
   [
-    'ranges that fall',
+    'descending ranges',
     digestOf([
       [4, 9],
       [1, 2],
     ]),
   ],
-  ['half a range', digestOf([[1]])],
-  ['a stream of nobody', { ...digestOf([]), streams: [{ incarnation: 1, ranges: [] }] }],
-  ['an origin that is no id', { ...digestOf([]), streams: [{ origin: 'a b', incarnation: 1, ranges: [] }] }],
-  ['a cursor without an end', { ...digestOf([]), after: 'x'.repeat(200) }],
-  ['a walk that is too long', { ...shuffle, path: ids(18) }],
-  ['a walk of nobody', { ...shuffle, path: [] }],
-  ['more nodes than any options send', { ...shuffle, nodes: ids(50) }],
-])('%s is no message', (_what, message) => {
+  ['an incomplete range', digestOf([[1]])],
+  ['a stream without an origin', { ...digestOf([]), streams: [{ incarnation: 1, ranges: [] }] }],
+  ['an invalid origin id', { ...digestOf([]), streams: [{ origin: 'a b', incarnation: 1, ranges: [] }] }],
+  ['a cursor that is too long', { ...digestOf([]), after: 'x'.repeat(200) }],
+  ['a path that is too long', { ...shuffle, path: ids(18) }],
+  ['an empty path', { ...shuffle, path: [] }],
+  ['too many shuffled nodes', { ...shuffle, nodes: ids(50) }],
+])('rejects a message with %s', (_what, message) => {
   expect(() => parseMessage(message, 'server')).toThrow();
 });
 
@@ -43,7 +43,7 @@ test.each([
     [7, 9],
   ]),
   shuffle,
-])('what options allow at most is one', (message) => {
+])('accepts a valid digest and a shuffle of the maximum size', (message) => {
   expect(parseMessage(message, 'server')).toEqual(message);
 });
 
@@ -63,6 +63,6 @@ test.each([
   [{ type: 'graft', message: id, round: 1 }, 'Graft', { message: 'a/1/2' }],
   [{ type: 'graft', message: null, round: 1 }, 'Graft', { message: null }],
   [digestOf([]), 'Digest', { streams: 1, isReply: false }],
-])('%o is shown as what it says', (given, kind, summary) => {
+])('describes %o with its kind and summary', (given, kind, summary) => {
   expect(describe(parseMessage(given, 'server'))).toMatchObject({ kind, summary });
 });

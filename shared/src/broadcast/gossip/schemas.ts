@@ -12,23 +12,26 @@ import {
 import type { GossipMessage } from './messages.js';
 import { areRanges } from './receipt/ranges.js';
 
-/** Ids become keys of plain objects: none that means something to them. */
+/** Node ids are used as keys of plain objects, so names such as `__proto__` must be rejected. */
 const nodeId = v.pipe(v.string(), v.maxLength(idLengthMax), v.regex(/^[A-Za-z0-9][A-Za-z0-9._:-]*$/));
 const round = v.pipe(whole, v.maxValue(roundMax));
 const messageId = { origin: nodeId, incarnation: positive, sequence: positive };
 const broadcast = v.strictObject({ ...messageId, payload });
-/** The longest walk that options allow, and the node that began it. */
+/** The longest random walk that the options allow. A path also includes its initiator. */
 const hopsMax = 16;
 const timeToLive = v.pipe(whole, v.maxValue(hopsMax));
 const path = v.pipe(v.array(nodeId), v.minLength(1), v.maxLength(hopsMax + 1));
-/** The most that options let a shuffle carry: itself, 16 of the active view and 32 of the passive one. */
+/**
+ * The largest shuffle that the options allow: the sender, 16 nodes from its active view and 32 from its
+ * passive view.
+ */
 const nodes = v.pipe(v.array(nodeId), v.maxLength(1 + 16 + 32));
 const cursor = v.nullable(v.pipe(v.string(), v.minLength(1), v.maxLength(idLengthMax + 17)));
 const range = v.tuple([positive, positive]);
 const ranges = v.pipe(
   v.array(range),
   v.maxLength(rangesMax),
-  v.check((given) => areRanges(given), 'ranges are disjoint and rise'),
+  v.check((given) => areRanges(given), 'ranges must be disjoint and ascending'),
 );
 
 const parse = messageParser<GossipMessage>('gossip', {
@@ -72,12 +75,14 @@ const parse = messageParser<GossipMessage>('gossip', {
   }),
 });
 
-/** Checks a decoded frame's body. Throws `MessageError` with the reason when it is no message of gossip's. */
+/**
+ * Validates a decoded message. Throws a `MessageError` with the reason if it is not a valid gossip message.
+ */
 export function parseMessage(body: unknown, _to: InstanceName): GossipMessage {
   return parse(body);
 }
 
-/** What the screen shows of a message. */
+/** Summarises a gossip message for display in the UI. */
 export function describe(message: GossipMessage): MessageInfo {
   const { type } = message;
   const kind = type === 'ihave' ? 'IHave' : type.charAt(0).toUpperCase() + type.slice(1);

@@ -8,118 +8,144 @@ import {
 import type { Announcement, Broadcast, DigestPart, MessageId, Priority } from './messages.js';
 import type { GossipOptions } from './options.js';
 
-/** What has come of one life of an origin. */
+/** The receive state of one stream, which is one incarnation of an origin. */
 export type Stream = {
   readonly origin: NodeId;
   readonly incarnation: number;
-  /** Disjoint ranges `[first, last]` of sequences, rising, with gaps between. Bounded by `rangesMax`. */
+  /**
+   * The received sequence numbers, as disjoint ascending `[first, last]` ranges. There are at most
+   * `maxRangesPerStream`.
+   */
   readonly ranges: [number, number][];
-  /** With fifo: the next sequence to be delivered. */
+  /** With the `fifo` option, the next sequence number to deliver. */
   nextDelivery: number;
-  /** With fifo: how many later ones wait for it, and since when the first of them does; null for none. */
+  /**
+   * With the `fifo` option, the number of messages held back for `nextDelivery`. `waitsSince` is when the
+   * first of them arrived, or null.
+   */
   held: number;
   waitsSince: number | null;
 };
 
-/** The messages that were received, and those that are still kept for peers that ask. */
+/** Records which messages have been received, and stores recent ones for peers that request them. */
 export type Receipt = {
   readonly streams: { [streamKey: string]: Stream };
-  /** The lives of each known origin that are told apart, rising. Once there are `incarnationsMax`, older ones are forgotten. */
+  /**
+   * The tracked incarnations of each known origin, ascending. Only the newest `maxIncarnationsPerOrigin` are
+   * kept.
+   */
   readonly lives: { [origin: NodeId]: number[] };
   originCount: number;
   readonly stored: { [messageKey: string]: Stored };
-  /** The keys of `stored`, the oldest first. */
+  /** The keys of `stored`, oldest first. */
   order: string[];
   storedBytes: number;
-  /** With fifo: messages that wait for earlier ones. */
+  /** With the `fifo` option, the messages held back until earlier ones arrive. */
   readonly held: { [messageKey: string]: Held };
   heldCount: number;
   gapsTimerSet: boolean;
 };
 export type Held = { readonly message: Broadcast; readonly since: number };
-/** `round` is what it is passed on with. */
+/** A stored message, with the hop count to use when forwarding it. */
 export type Stored = { readonly message: Broadcast; readonly round: number };
 
-/** What this node's own user has broadcast. */
+/** The state for this node's own broadcasts. */
 export type Origin = {
-  /** Counted on disk; 0 before this life's number is durable: nothing is broadcast under it until then. */
+  /** This node's incarnation number. It is 0, and nothing is broadcast, until the number is durable. */
   incarnation: number;
-  /** The number whose write is under way. */
+  /** The incarnation number that is being written to disk. */
   claimed: number;
   nextSequence: number;
   readonly waiting: { readonly request: RequestId; readonly payload: Uint8Array }[];
 };
 
-/** `silentRounds`: keepalive rounds of this node since it last heard the neighbour. */
+/**
+ * A member of the active view. `silentRounds` counts this node's keepalive rounds since it last received a
+ * message from that neighbour.
+ */
 export type Neighbour = { readonly node: NodeId; silentRounds: number };
 
-/** A peer that is being asked to be a neighbour. */
+/** An outstanding JOIN or NEIGHBOR request to a peer. */
 export type Request = {
   readonly peer: NodeId;
   readonly ask: 'join' | Priority;
-  /** False while there is no link yet. */
+  /** False while the request is waiting for a link to the peer. */
   sent: boolean;
   deadlineAt: number;
 };
 
-/** HyParView's state. */
+/** The state of the HyParView membership protocol. */
 export type Membership = {
   readonly random: RandomState;
-  /** The nodes that the run began with: contacts for a node that has lost everybody. */
+  /** The run's initial nodes, which serve as contacts when this node has no neighbours. */
   readonly contacts: readonly NodeId[];
-  /** Peers that there is a link to. */
+  /** The peers that this node is currently connected to. */
   readonly linked: NodeId[];
-  /** Peers whose links this node has asked its host for. */
+  /** The peers to which this node has asked the runtime for a link. */
   readonly wanted: NodeId[];
   readonly active: Neighbour[];
   readonly passive: NodeId[];
-  /** Failed, the oldest first: perhaps behind a cut that will heal. Bounded by `lostMax`. */
+  /**
+   * Failed peers, oldest first, which may be behind a partition that will heal. There are at most
+   * `maxLostPeers`.
+   */
   readonly lost: NodeId[];
   readonly requests: Request[];
-  /** It has had a neighbour: before, it asks a contact to JOIN. */
+  /** True once the node has had a neighbour. Until then it sends JOIN to a contact. */
   hasJoined: boolean;
-  /** Peers that have refused since the last try to fill the active view. Bounded by `refusalsMax`. */
+  /**
+   * The peers that have refused since the last attempt to fill the active view. There are at most
+   * `maxRefusals`.
+   */
   readonly refused: NodeId[];
-  /** Contacts that were asked to take this node in since then. */
+  /** The contacts that were sent JOIN since the last attempt to fill the active view. */
   readonly tried: NodeId[];
-  /** The shuffle that is under way, and whom it named. */
+  /** The shuffle in progress and the nodes that it carried. */
   shuffle: { readonly id: number; readonly nodes: readonly NodeId[] } | null;
   nextShuffle: number;
-  /** Repair intervals until the next try, and between tries; the same for peers that failed. */
+  /**
+   * Backoff state, in repair intervals: the time until the next attempt to fill the active view, and the time
+   * between attempts. `probeIn` and `probeEvery` do the same for probing failed peers.
+   */
   fillIn: number;
   fillEvery: number;
   probeIn: number;
   probeEvery: number;
 };
 
-/** A message that was announced and has not come. */
+/** A message that has been announced but not received. */
 export type Missing = {
   readonly id: MessageId;
-  /** By whom, in the order in which they came; the first is asked next. */
+  /** The peers that announced the message, in order of arrival. The first is asked next. */
   readonly announcements: { readonly node: NodeId; readonly round: number }[];
   dueAt: number;
 };
 
-/** Plumtree's state. */
+/** The state of the Plumtree broadcast protocol. */
 export type Tree = {
   readonly random: RandomState;
-  /** How messages go on; a flooding node has no tree and leaves this one as it is. */
+  /** If true, the node sends every message to all neighbours and leaves the tree unchanged. */
   floods: boolean;
   readonly eager: NodeId[];
   readonly lazy: NodeId[];
   readonly missing: { [messageKey: string]: Missing };
   missingCount: number;
-  /** When the timer for missing messages is set to fire; null for not at all. */
+  /** The time at which the timer for missing messages fires, or null if it is not set. */
   missingDueAt: number | null;
-  /** Announcements that wait to go together, each with the peers that were lazy when its message was pushed. */
+  /**
+   * Announcements waiting to be sent together, each with the peers that were lazy when its message was
+   * pushed.
+   */
   readonly lazyQueue: { readonly announcement: Announcement; readonly owedTo: readonly NodeId[] }[];
-  /** How often each neighbour was answered in this window. */
+  /**
+   * For each neighbour, the number of GRAFT and digest messages answered in the current rate limit window.
+   */
   readonly answers: { [node: NodeId]: { since: number; grafts: number; digests: number } };
-  /** The streams that the last digest was about. */
+  /** The range of streams that the last digest covered. */
   digested: DigestPart;
 };
 
-/** What both kinds of node have. */
+/** The state that overlay nodes and fan-out nodes have in common. */
 type Common = {
   readonly self: NodeId;
   readonly options: GossipOptions;
@@ -127,22 +153,22 @@ type Common = {
   readonly receipt: Receipt;
 };
 
-/** A node of the overlay. */
+/** The state of a node that runs Plumtree or flooding over HyParView. */
 export type OverlayState = Common & {
   readonly kind: 'overlay';
   readonly membership: Membership;
   readonly tree: Tree;
 };
-/** A node of fan-out gossip. It has no neighbours: for each message it draws anew. */
+/** The state of a fan-out gossip node, which has no neighbours and picks random peers for each message. */
 export type FanOutState = Common & {
   readonly kind: 'fan-out';
   readonly random: RandomState;
   readonly contacts: readonly NodeId[];
   readonly linked: NodeId[];
-  /** Contacts whose link has ended. */
+  /** The contacts whose link has gone down. */
   readonly down: NodeId[];
 };
-/** Plain data. */
+/** The state of a gossip node, as plain serializable data. */
 export type GossipState = OverlayState | FanOutState;
 
 export function createState(init: ProcessInit<GossipOptions>): GossipState {
@@ -153,7 +179,7 @@ export function createState(init: ProcessInit<GossipOptions>): GossipState {
     origin: { incarnation: 0, claimed: 0, nextSequence: 1, waiting: [] },
     receipt: {
       streams: {},
-      // There is room for this node itself, whoever else has taken it.
+      // Reserve an entry for this node, so that other origins cannot fill the table first.
       lives: { [self]: [] },
       originCount: 1,
       stored: {},

@@ -3,7 +3,10 @@ import type { GossipMessage } from './messages.js';
 import type { FanOutState, GossipState, OverlayState } from './state.js';
 
 export type Step<State extends GossipState = GossipState> = StepOf<State, GossipMessage> & {
-  /** The changes of the active view in this step, in order: the tree is told at its end (Plumtree's Algorithm 3). */
+  /**
+   * The changes to the active view in this step, in order. They are applied to the tree when the step ends
+   * (Plumtree's Algorithm 3).
+   */
   readonly changes: NeighbourChange[];
 };
 export type NeighbourChange = { readonly node: NodeId; readonly up: boolean };
@@ -28,12 +31,15 @@ export function setTimer(step: Step, timer: string, afterMs: number): void {
   step.effects.push({ type: 'setTimer', timer, afterMs });
 }
 
-/** An interval drawn around `everyMs`, so that nodes that began together do not go on in step. */
+/**
+ * Returns a random interval within 25% of `everyMs`, so that nodes that started together do not stay
+ * synchronised.
+ */
 export function jittered(random: RandomState, everyMs: number): number {
   return nextInt(random, Math.ceil(everyMs * 0.75), Math.ceil(everyMs * 1.25));
 }
 
-/** Takes the first of these out of the list. Answers whether there was one. */
+/** Removes the first occurrence of `item` from the list. Returns whether there was one. */
 export function remove<T>(list: T[], item: T): boolean {
   const at = list.indexOf(item);
   if (at < 0) return false;
@@ -41,7 +47,7 @@ export function remove<T>(list: T[], item: T): boolean {
   return true;
 }
 
-/** Up to `count` of these, drawn without putting back. */
+/** Returns up to `count` random items, sampled without replacement. */
 export function sample<T>(random: RandomState, items: readonly T[], count: number): T[] {
   const left = [...items];
   const drawn: T[] = [];
@@ -51,7 +57,7 @@ export function sample<T>(random: RandomState, items: readonly T[], count: numbe
   return drawn;
 }
 
-/** One of these, or null where there is none. */
+/** Returns a random item, or null if the list is empty. */
 export function oneOf<T>(random: RandomState, items: readonly T[]): T | null {
   return items.length === 0 ? null : (items[nextInt(random, 0, items.length - 1)] ?? null);
 }

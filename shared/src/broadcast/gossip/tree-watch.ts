@@ -3,17 +3,20 @@ import { type GossipMessage, messageKey } from './messages.js';
 import type { OverlayState } from './state.js';
 
 /**
- * Watches whether the eager links of all nodes are one tree. Plumtree promises that of a broadcast that nothing disturbs: two at
- * a time may each prune a link that the other counts on, a new neighbour is eager until a message proves it superfluous, what was
- * missed and comes as a repair makes no link, a GRAFT for an earlier message makes one that nobody needs, and that of an optimisation
- * may cross a PRUNE. The next message mends it.
+ * Checks that the eager links of all nodes form a spanning tree. Plumtree guarantees this only after an
+ * undisturbed broadcast, so the check is skipped after any of these, which the next broadcast repairs:
+ * - concurrent broadcasts, which may each prune a link that the other needs
+ * - a new neighbour, which stays eager until a duplicate arrives
+ * - an anti-entropy repair, which creates no link
+ * - a GRAFT for an earlier message, which creates a redundant link
+ * - an optimisation, whose GRAFT may cross a PRUNE
  */
 export class TreeWatch {
   readonly #eager = new Map<NodeId, readonly NodeId[]>();
   readonly #neighbours = new Map<NodeId, string>();
-  /** Nobody has broadcast anything since all was quiet. */
+  /** True if there has been no broadcast since the last quiescence. */
   #isQuiet = false;
-  /** The last broadcast began when all was quiet, and nothing has disturbed it. */
+  /** True if the last broadcast started at quiescence and nothing has disturbed it. */
   #isUndisturbed = false;
   #last = '';
 
@@ -46,7 +49,7 @@ export class TreeWatch {
     this.#isUndisturbed = false;
   }
 
-  /** All that was broadcast has come wherever it must. */
+  /** Records that all broadcasts so far have finished spreading. */
   quiet(): void {
     this.#isQuiet = true;
   }
@@ -59,14 +62,14 @@ export class TreeWatch {
     for (const node of reached) {
       for (const other of this.#eager.get(node) ?? []) {
         if (this.#eager.get(other)?.includes(node) !== true)
-          return { rule: 'spanning-tree', node, why: `its link to ${other} is eager at this end alone` };
+          return { rule: 'spanning-tree', node, why: `its link to ${other} is eager only at this end` };
         reached.add(other);
         ends += 1;
       }
     }
     const lone = remaining.find((node) => !reached.has(node));
     if (lone !== undefined)
-      return { rule: 'spanning-tree', node: lone, why: `no eager links lead from ${first} to it` };
+      return { rule: 'spanning-tree', node: lone, why: `it is not reachable from ${first} through eager links` };
     const links = ends / 2;
     if (links === remaining.length - 1) return null;
     return { rule: 'spanning-tree', node: first, why: `${links} eager links join ${remaining.length} nodes` };
@@ -79,7 +82,7 @@ function isRepair(event: ProcessEvent<GossipMessage>): boolean {
   return message.type === 'repair' || (message.type === 'gossip' && message.isRepair);
 }
 
-/** What this node delivers of its own in the step in which it takes it on. */
+/** Returns the key of the node's own broadcast that these effects deliver, or an empty string. */
 function ownOf(node: NodeId, effects: readonly Effect<GossipMessage>[]): string {
   for (const effect of effects)
     if (effect.type === 'indicate' && isDelivery(effect.output) && effect.output.origin === node)
@@ -87,7 +90,10 @@ function ownOf(node: NodeId, effects: readonly Effect<GossipMessage>[]): string 
   return '';
 }
 
-/** It changes the tree for another reason than the last broadcast: an optimisation, or a GRAFT for an earlier one. */
+/**
+ * Returns whether the effect changes the tree for a reason other than the last broadcast: an optimisation, or
+ * a GRAFT for an earlier message.
+ */
 function isAside(effect: Effect<GossipMessage>, last: string): boolean {
   if (effect.type === 'note') return effect.code === 'tree-optimized';
   if (effect.type !== 'send' || effect.message.type !== 'graft') return false;

@@ -11,7 +11,7 @@ describe('anti-entropy', () => {
     asks: false,
   });
 
-  test('who comes back is told what this node has, and given all that it lacks, by whomever it was broadcast', () => {
+  test('sends a digest to a reconnected peer and relays the messages that it lacks from any origin', () => {
     const a = started();
     a.deliver('b', broadcast(of('b', 1), of('b', 2)));
     a.flush();
@@ -23,7 +23,7 @@ describe('anti-entropy', () => {
     expect(sent(a.deliver('c', digest('b', 1)))).toEqual([['c', { type: 'relay', messages: [of('b', 2)] }]]);
   });
 
-  test('a digest that asks is answered, and one that was lost is sent again', () => {
+  test('retransmits an unanswered digest, and replies to a digest that asks for one', () => {
     const a = solo({ retransmitMs: 100 });
     a.start('b');
     expect(sent(a.fire('retransmit', 100))).toMatchObject([['b', { type: 'digest', asks: true }]]);
@@ -33,7 +33,7 @@ describe('anti-entropy', () => {
     expect(kinds(a.fire('retransmit', 100))).toEqual([]);
   });
 
-  test('comes in rounds, as often as the options say, or never', () => {
+  test('runs at the configured interval, or never if that is 0', () => {
     const timer = { type: 'setTimer', timer: 'sync', afterMs: 700 };
     const a = solo({ syncEveryMs: 700 });
     expect(a.start()).toContainEqual(timer);
@@ -45,7 +45,7 @@ describe('anti-entropy', () => {
     ).not.toContain('setTimer');
   });
 
-  test('a full store drops its oldest, and says so to whoever lacks them', () => {
+  test('drops the oldest messages from a full store and notifies a peer that lacks them', () => {
     const a = started({ storeMax: 4, pendingMax: 16 });
     a.step({ type: 'peerDown', peer: 'c' });
     for (let i = 1; i <= 6; i++) {
@@ -59,7 +59,7 @@ describe('anti-entropy', () => {
     expect(dropped).toEqual(['c', { type: 'dropped', holdings: [{ origin: 'a', upTo: 2, ahead: [] }] }]);
   });
 
-  test('what it has dropped behind a gap is said one by one, but for what the other has', () => {
+  test('lists dropped messages beyond a gap individually, omitting those that the peer has', () => {
     const a = started({ storeMax: 4 });
     a.step({ type: 'peerDown', peer: 'c' });
     for (let sequence = 2; sequence <= 8; sequence++) {
@@ -78,7 +78,7 @@ describe('anti-entropy', () => {
     expect(delivered(a.flush())).toEqual([]);
   });
 
-  test('what its origin has dropped is given up, in the log too, and what is there goes on', () => {
+  test('durably abandons messages that their origin dropped, and delivers the later ones', () => {
     const a = started({ fifo: true });
     a.deliver('b', broadcast(of('b', 3)));
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 2, ahead: [] }] });
@@ -93,7 +93,7 @@ describe('anti-entropy', () => {
     expect(reliableServer.observe(a.state).detail).toMatchObject({ missed: 2, delivered: 1 });
   });
 
-  test('what came early is taken in its turn between two numbers that are given up', () => {
+  test('delivers a buffered message that lies between two abandoned ones', () => {
     const a = started({ fifo: true });
     a.deliver('b', broadcast(of('b', 2), of('b', 4)));
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 3, ahead: [] }] });
@@ -103,7 +103,7 @@ describe('anti-entropy', () => {
   const dropped: ReliableMessage = { type: 'dropped', holdings: [{ origin: 'b', upTo: 2, ahead: [] }] };
   const missed = (server: Server): unknown => reliableServer.observe(server.state).detail['missed'];
 
-  test('a first one that is back does not speak for all: where its origin is away, a majority has to', () => {
+  test('abandons a disconnected origin’s messages only once a majority is reachable', () => {
     const a = solo({}, ['a', 'b', 'c', 'd', 'e']);
     a.start('c');
     meet(a, 'c');
@@ -117,21 +117,21 @@ describe('anti-entropy', () => {
     expect(missed(a)).toBe(2);
   });
 
-  test('what is said to be dropped of its own broadcasts a node does not give up', () => {
+  test('ignores a report that its own broadcasts were dropped', () => {
     const a = started();
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'a', upTo: 5, ahead: [] }] });
     a.flush();
     expect(missed(a)).toBe(0);
   });
 
-  test('a single one is given up as well', () => {
+  test('abandons a single dropped message', () => {
     const a = started();
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 1, ahead: [] }] });
     a.flush();
     expect(missed(a)).toBe(1);
   });
 
-  test('nor do those who are there before a last one has said what it has', () => {
+  test('does not abandon messages until every connected peer has sent its digest', () => {
     const a = started();
     a.step({ type: 'peerDown', peer: 'b' });
     a.step({ type: 'peerUp', peer: 'guest' });
@@ -144,7 +144,7 @@ describe('anti-entropy', () => {
     expect(missed(a)).toBe(2);
   });
 
-  test('the few that are left may speak for all once nobody has come or gone for long, but not of uniform deliveries', () => {
+  test('lets a minority abandon messages after its links have been stable, except with uniform delivery', () => {
     for (const uniform of [false, true]) {
       const a = solo({ uniform, retransmitMs: 100 }, ['a', 'b', 'c', 'd', 'e']);
       a.start('c');
@@ -160,7 +160,7 @@ describe('anti-entropy', () => {
     }
   });
 
-  test('who still has what its origin has dropped is asked for it', () => {
+  test('requests a message that its origin dropped from a peer that still has it', () => {
     const a = started();
     a.deliver('c', has('b', 2));
     const effects = a.deliver('b', dropped);
@@ -168,13 +168,13 @@ describe('anti-entropy', () => {
     expect(asked?.[1]).toMatchObject({ type: 'digest', asks: false });
     a.flush();
     expect(missed(a)).toBe(0);
-    // It has dropped them as well, or had never had them.
+    // That peer has dropped the messages too, or never had them.
     a.deliver('c', dropped);
     a.flush();
     expect(missed(a)).toBe(2);
   });
 
-  test('nobody is asked twice in a row for what another has dropped', () => {
+  test('rate-limits requests to a peer for dropped messages', () => {
     const a = started({ retransmitMs: 100 });
     a.deliver('c', has('b', 2));
     expect(kinds(a.deliver('b', dropped))).toContain('digest to c');
@@ -183,7 +183,7 @@ describe('anti-entropy', () => {
     expect(kinds(a.deliver('b', dropped))).toContain('digest to c');
   });
 
-  test('what is given up can not be given to others, and they hear so', () => {
+  test('reports abandoned messages as dropped to other peers, even after a restart', () => {
     const a = started();
     a.deliver('b', dropped);
     a.flush();
@@ -193,7 +193,7 @@ describe('anti-entropy', () => {
     expect(sent(a.deliver('c', { type: 'digest', holdings: [], asks: false }))).toContainEqual(['c', told]);
   });
 
-  test('behind one that may still come, no more is given up than fits into the window', () => {
+  test('abandons at most one window of messages beyond a gap that may still be filled', () => {
     const a = started({ windowMax: 4 });
     a.deliver('c', has('b', 1));
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 2_000, ahead: [] }] });
@@ -207,7 +207,7 @@ describe('anti-entropy', () => {
   });
 
   test.each([true, false])(
-    'of any number that is dropped a few thousand are given up in one go (fifo: %s)',
+    'abandons at most 4,096 messages per dropped message (fifo: %s)',
     (fifo) => {
       const a = started({ fifo });
       const all: ReliableMessage = { type: 'dropped', holdings: [{ origin: 'b', upTo: 2 ** 48, ahead: [] }] };
@@ -219,7 +219,7 @@ describe('anti-entropy', () => {
     },
   );
 
-  test('what another has dropped is waited for, as long as its origin is there and may have it', () => {
+  test('keeps waiting for a message that a relay dropped while its origin is reachable', () => {
     const a = started();
     expect(a.deliver('c', { type: 'dropped', holdings: [{ origin: 'b', upTo: 2, ahead: [] }] })).toEqual(
       [['c', has('b', 0)]].map(([to, message]) => ({ type: 'send', to, message })),

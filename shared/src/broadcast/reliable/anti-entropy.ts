@@ -17,19 +17,25 @@ import type { Digest, Dropped } from './messages.js';
 import { isSuspected, known, type Origin, type Peer, type ReliableState } from './state.js';
 import { append, originOf, type Step, send } from './step.js';
 
-/** A node that was down or cut off gets what it missed from any other that has it, or hears that nobody has it any more. */
+/**
+ * Anti-entropy: a node that was down or partitioned recovers missed messages from any peer that has them, or
+ * learns that no peer has them any more.
+ */
 
 export const syncTimer = 'sync';
-/** Sequence numbers that are looked at, or given up, in one go. */
+/** Maximum number of sequence numbers that are examined or abandoned in one pass. */
 const lookedAtMax = 4_096;
 
-/** Tells a node all that this one has. */
+/** Sends a peer a digest of all the messages that this node has. */
 export function sendDigest(step: Step, to: NodeId, asks: boolean): void {
   const holdings = Object.entries(step.state.origins).map(([name, { have }]) => holdingOf(name, have));
   send(step, to, { type: 'digest', holdings, asks });
 }
 
-/** A round of digests: every node that can be reached learns what this one has, and gives it what it lacks. */
+/**
+ * Starts an anti-entropy round by sending a digest to every connected peer. Each peer responds with the
+ * messages that this node lacks.
+ */
 export function onSyncTimeout(step: Step): void {
   const { state } = step;
   state.settledIndex = state.roundIndex;
@@ -55,7 +61,7 @@ export function onDigest(step: Step, from: NodeId, peer: Peer, { holdings, asks 
   tellDropped(step, from, peer);
 }
 
-/** Tells a node which messages it need not wait for: this one has dropped them, or given them up. */
+/** Notifies a peer of the messages that it lacks and that this node has dropped or abandoned. */
 export function tellDropped(step: Step, to: NodeId, peer: Peer): void {
   const holdings = Object.entries(step.state.origins).flatMap(([name, origin]) => {
     const lost = notToBeGiven(peer, name, origin);
@@ -64,21 +70,24 @@ export function tellDropped(step: Step, to: NodeId, peer: Peer): void {
   if (holdings.length > 0) send(step, to, { type: 'dropped', holdings });
 }
 
-/** Whether a node still waits for messages that this one is responsible for and can't give. */
+/** Returns whether a peer lacks messages that this node is responsible for but no longer stores. */
 export function waitsInVain(state: ReliableState, peer: Peer): boolean {
   return Object.entries(state.origins).some(
     ([name, origin]) => isResponsible(state, name) && notToBeGiven(peer, name, origin) !== null,
   );
 }
 
-/** The first messages that a node lacks and this one no longer holds; null for none. */
+/**
+ * Returns the earliest of an origin's messages that the peer lacks and this node no longer stores, or null if
+ * there are none.
+ */
 function notToBeGiven(peer: Peer, name: NodeId, { have, messages }: Origin): Received | null {
   const has = known(peer.has, name) ?? createReceived();
   const lost = createReceived();
   const last = Math.min(have.upTo, has.upTo + lookedAtMax);
   for (let sequence = has.upTo + 1; sequence <= last && lost.ahead.length < windowLimit; sequence++) {
     if (messages[sequence] !== undefined || includes(has, sequence)) continue;
-    // Right behind what the node has, a run of any length is one number.
+    // A run that directly follows the peer's watermark is represented by a single number.
     if (sequence === Math.max(has.upTo, lost.upTo) + 1) lost.upTo = sequence;
     else lost.ahead.push(sequence);
   }
@@ -98,19 +107,21 @@ export function onDropped(step: Step, peer: Peer, { holdings }: Dropped): void {
   }
 }
 
-/** Writes down which of an origin's broadcasts this node will never have. */
+/** Records in the log which of an origin's broadcasts can no longer be recovered. */
 function giveUp(step: Step, name: NodeId): void {
   const { state } = step;
   const origin = originOf(state, name);
   if (origin === null) return;
-  // What lies beyond is told again, and given up then: a peer may say any number, and whatever is ahead of a gap is kept one by one.
+  // Limit each pass, because a peer can claim any number and numbers beyond a gap are stored individually.
+  // The rest is abandoned when the peer reports it again.
   const last = Math.min(lastDropped(state, name), origin.delivered.upTo + lookedAtMax);
   const isLost = (sequence: number): boolean =>
     sequence <= last && isMissing(origin, sequence) && isLostFor(step, name, sequence);
   askAround(step, name, origin, last);
   if (state.options.fifo) return giveUpInOrder(step, name, origin, isLost);
   for (const first of missing(origin.have, last, lookedAtMax)) {
-    // Behind a gap that may still be filled no more is given up than would be taken: the list of numbers ahead stays small.
+    // Beyond a gap that may still be filled, abandon at most one window, so that the `ahead` list stays
+    // small.
     const end = first === origin.have.upTo + 1 ? last : origin.have.upTo + state.options.windowMax;
     if (first <= end && isLost(first))
       writeMissed(step, name, origin, first, (sequence) => sequence <= end && isLost(sequence));
@@ -118,8 +129,8 @@ function giveUp(step: Step, name: NodeId): void {
 }
 
 /**
- * Tells those that still have a dropped message what this node has, so that they give it. None is asked twice in a row: it might answer
- * each time that it has dropped something else.
+ * Sends a digest to the peers that still have a message that another node dropped, so that they relay it.
+ * Each peer is rate-limited, because it might answer every digest with another `dropped` message.
  */
 function askAround(step: Step, name: NodeId, origin: Origin, last: number): void {
   const { state } = step;
@@ -132,7 +143,10 @@ function askAround(step: Step, name: NodeId, origin: Origin, last: number): void
   }
 }
 
-/** In FIFO order numbers are given up one run after the other; messages that came early take their turn in between. */
+/**
+ * Abandons lost messages in FIFO order, one run at a time, and accepts the buffered messages between the
+ * runs.
+ */
 function giveUpInOrder(
   step: Step,
   name: NodeId,
@@ -147,7 +161,7 @@ function giveUpInOrder(
   }
 }
 
-/** All that is lost from `first` on without a gap. */
+/** Appends one `missed` entry for the consecutive lost messages that start at `first`. */
 function writeMissed(
   step: Step,
   name: NodeId,
@@ -166,8 +180,9 @@ function isMissing({ writing, early }: Origin, sequence: number): boolean {
 }
 
 /**
- * Whether a message is given up: nobody in reach has it, and its origin has dropped it, or has gone and another has dropped it. Should
- * somebody come back who has it, that is too late.
+ * Returns whether a message is lost: no reachable peer has it, and either its origin has dropped it, or the
+ * origin is suspected and another peer has dropped it. The decision is final even if a node that has the
+ * message returns later.
  */
 function isLostFor(step: Step, name: NodeId, sequence: number): boolean {
   const { state } = step;
@@ -179,8 +194,9 @@ function isLostFor(step: Step, name: NodeId, sequence: number): boolean {
 }
 
 /**
- * Whether those who can be reached may speak for all: a majority of the voters. Where deliveries need none, fewer may as
- * well, once nobody has come or gone for a while: after a restart the links come up one by one.
+ * Returns whether enough synced peers are reachable to declare a message lost, normally a majority of the
+ * voters. Without uniform delivery fewer suffice once the set of reachable peers has been stable for a while,
+ * since links come up one by one after a restart.
  */
 function isEnough({ state, now }: Step, reached: readonly (readonly [NodeId, Peer])[]): boolean {
   const { self, voters, options, changedAtMs } = state;
@@ -195,7 +211,7 @@ function hasDropped(peer: Peer | undefined, name: NodeId, sequence: number): boo
   return dropped !== undefined && includes(dropped, sequence);
 }
 
-/** Whether a node has said to have a message, and not that it has dropped it. */
+/** Returns whether a peer has reported having a message and has not reported dropping it. */
 function holds(peer: Peer, name: NodeId, sequence: number): boolean {
   const has = known(peer.has, name);
   return has !== undefined && includes(has, sequence) && !hasDropped(peer, name, sequence);

@@ -8,41 +8,44 @@ import { type Entry, known, type Origin, type Peer, type ReliableState } from '.
 import { append, entryAt, originOf, type Step } from './step.js';
 import { dropBeyond, hold, learn } from './store.js';
 
-/** From a user's wish to a delivery: taken on, written, acknowledged, delivered. */
+/**
+ * The path of a broadcast from request to delivery: it is accepted, written to disk, acknowledged and
+ * delivered.
+ */
 
-/** Takes on a broadcast: it is on disk before anybody hears of it, its user included. */
+/** Accepts a local broadcast. It is written to disk before it is sent, delivered or confirmed to the user. */
 export function broadcast(step: Step, request: RequestId, payload: Uint8Array): void {
   const { state } = step;
   const origin = originOf(state, state.self);
-  assert(origin !== null, 'a node knows itself');
+  assert(origin !== null, 'a node must have an origin record for itself');
   state.lastSequence += 1;
   const { self, incarnation, lastSequence: sequence } = state;
   const index = hold(step, origin, { origin: self, incarnation, sequence, payload });
   state.requests.push({ request, index });
 }
 
-/** Takes what another node sent, and owes it an acknowledgement. */
+/** Accepts the messages that a peer has sent, and schedules an acknowledgement. */
 export function receive(step: Step, from: Peer, messages: readonly Message[]): void {
   for (const message of messages) {
     const origin = originOf(step.state, message.origin);
     noteSender(from, message);
-    // What is not taken is not acknowledged, and so comes again, when there may be room.
+    // A message that is not accepted is not acknowledged, so it will be retransmitted.
     if (origin !== null && take(step, origin, message)) owe(from, message.origin);
   }
 }
 
-/** Nobody sends what it does not have on its disk. */
+/** Records that the peer has this message, because nodes only send messages that are on their disk. */
 function noteSender(peer: Peer, { origin, sequence }: Message): void {
   const upTo = known(peer.has, origin)?.upTo ?? 0;
   if (sequence <= upTo + windowLimit) join(peer.has, origin, { upTo, ahead: [sequence] });
 }
 
-/** Answers whether this node has the message, or will. */
+/** Accepts a message if it is within the window. Returns whether this node has it or will have it. */
 function take(step: Step, origin: Origin, message: Message): boolean {
   const { state } = step;
   const { sequence } = message;
   if (includes(origin.have, sequence) || origin.writing.includes(sequence)) return true;
-  // A node has all its own broadcasts, or has dropped them.
+  // A node cannot be missing its own broadcasts: it has either stored or dropped them.
   if (message.origin === state.self || !isInWindow(state, origin, sequence)) return false;
   if (!state.options.fifo) {
     hold(step, origin, message);
@@ -54,15 +57,15 @@ function take(step: Step, origin: Origin, message: Message): boolean {
 }
 
 /**
- * No set of numbers grows without end: not of those behind a missing one, nor of those not delivered, of which an origin
- * itself makes no more than `pendingMax`.
+ * Returns whether a sequence number is within the receive window. The window bounds the messages beyond a gap
+ * and the undelivered messages, of which an origin creates at most `pendingMax`.
  */
 function isInWindow({ options }: ReliableState, { have, delivered }: Origin, sequence: number): boolean {
   const { windowMax, pendingMax } = options;
   return sequence <= have.upTo + windowMax && sequence <= delivered.upTo + pendingMax + windowMax;
 }
 
-/** Algorithm 3.12: takes the messages that came early and whose turn has come. */
+/** Writes the buffered out-of-order messages that are now next in FIFO order (algorithm 3.12). */
 export function takeEarly(step: Step, origin: Origin): void {
   for (;;) {
     const sequence = nextOf(origin);
@@ -73,12 +76,12 @@ export function takeEarly(step: Step, origin: Origin): void {
   }
 }
 
-/** FIFO: the number whose turn it is to be written. */
+/** Returns the next sequence number to write in FIFO order. */
 export function nextOf({ have, writing }: Origin): number {
   return Math.max(have.upTo, ...writing) + 1;
 }
 
-/** Entries that are on disk are acknowledged, given to others and delivered. */
+/** Handles a completed write by acknowledging, forwarding and delivering the entries that are now durable. */
 export function onPersisted(step: Step, write: WriteId): void {
   const { state } = step;
   const from = state.durableIndex;
@@ -100,7 +103,7 @@ function onDurable(step: Step, entry: Entry, index: number): void {
     case 'delivered': {
       const origin = originOf(step.state, entry.origin);
       const message = origin?.messages[entry.sequence];
-      assert(origin !== null && message !== undefined, 'what is delivered is held');
+      assert(origin !== null && message !== undefined, 'a delivered message must be stored');
       origin.marking = origin.marking.filter((sequence) => sequence !== entry.sequence);
       return deliver(step, origin, message);
     }
@@ -113,7 +116,7 @@ function onHeld(step: Step, message: Message, index: number): void {
   const { state, effects } = step;
   const { origin: name, sequence } = message;
   const origin = originOf(state, name);
-  assert(origin !== null, 'whose message is held is known');
+  assert(origin !== null, 'a stored message must have an origin record');
   origin.writing = origin.writing.filter((other) => other !== sequence);
   add(origin.have, sequence);
   const [request] = state.requests;
@@ -122,11 +125,11 @@ function onHeld(step: Step, message: Message, index: number): void {
     effects.push({ type: 'reply', request: request.request, result: encodeAccepted(message) });
   }
   if (!state.options.uniform) return deliver(step, origin, message);
-  // All others count who has it.
+  // With uniform delivery, every peer counts the nodes that have the message.
   for (const peer of Object.values(state.peers)) if (peer.isUp) owe(peer, name);
 }
 
-/** The log holds it: from now on it is delivered, whatever becomes of this node's memory. */
+/** Delivers a message. The log already records the delivery, so a crash cannot repeat it. */
 function deliver(step: Step, origin: Origin, message: Message): void {
   add(origin.delivered, message.sequence);
   step.effects.push({ type: 'indicate', output: { type: 'delivery', ...message } });
@@ -136,14 +139,17 @@ function onMissed(step: Step, entry: Extract<Entry, { kind: 'missed' }>): void {
   const { state } = step;
   const { origin: name, first, last } = entry;
   const origin = originOf(state, name);
-  assert(origin !== null, 'whose messages are missed is known');
+  assert(origin !== null, 'a missed range must have an origin record');
   origin.writing = origin.writing.filter((sequence) => sequence < first || sequence > last);
   learn(entry, state.options.uniform, origin);
   note(step, 'broadcast-missed', { origin: name, first, last });
   if (state.options.fifo) takeEarly(step, origin);
 }
 
-/** Algorithm 3.8: a message that a majority has on disk is marked as delivered, and delivered once that mark is on disk. */
+/**
+ * Writes a `delivered` entry for each message that a majority has on disk. The message is delivered once that
+ * entry is durable (algorithm 3.8).
+ */
 export function markAll(step: Step): void {
   const { state } = step;
   if (!state.options.uniform) return;
@@ -158,7 +164,7 @@ export function markAll(step: Step): void {
   }
 }
 
-/** The messages on this node's disk that are not marked as delivered; the lowest number first. */
+/** Returns the sequence numbers that are on disk but not marked as delivered, in ascending order. */
 export function undelivered({ have, delivered, marking }: Origin): number[] {
   const open: number[] = [];
   for (let sequence = delivered.upTo + 1; sequence <= have.upTo; sequence++) open.push(sequence);

@@ -2,7 +2,7 @@ import { nextChance, nextMagnitude, type RandomState } from '../../core/index.js
 import { drawDetectorOptions } from '../../detector/index.js';
 import { known, parseOptions, type ReliableOptions, syncEveryMsMin } from './options.js';
 
-/** Options for one seed of the simulator: every variant, and each bound over all that it may be. */
+/** Samples random options for one simulation, covering every variant and the full range of each limit. */
 export function drawOptions(random: RandomState): ReliableOptions {
   const draw = (
     name: 'windowMax' | 'pendingMax' | 'storeMax' | 'storeBytesMax' | 'payloadBytesMax',
@@ -13,7 +13,8 @@ export function drawOptions(random: RandomState): ReliableOptions {
     fifo: nextChance(random, 0.5),
     eager: nextChance(random, 0.3),
     retransmitMs: nextMagnitude(random, known.retransmitMs.min, known.retransmitMs.max),
-    // Without rounds of its own, what is missing comes by retransmission, relays and meetings alone.
+    // Without periodic digests, missed messages are recovered only by retransmission, relaying and the
+    // digests sent on connection.
     syncEveryMs: nextChance(random, 0.5) ? 0 : nextMagnitude(random, syncEveryMsMin, known.syncEveryMs.max),
     windowMax: draw('windowMax'),
     pendingMax: draw('pendingMax'),

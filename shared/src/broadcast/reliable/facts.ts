@@ -5,14 +5,14 @@ import type { ReliableMessage } from './messages.js';
 import { parseOptions, type ReliableOptions } from './options.js';
 import { sayings } from './sayings.js';
 
-/** What pages ask of reliable broadcast. */
+/** The manifest of reliable broadcast: the metadata that the UI needs without loading the implementation. */
 export const facts = {
   name: 'reliable',
   kind: 'broadcast',
   instances: { server: { runsAt: 'all' }, [detectorName]: { runsAt: 'all' } },
   voters: {
     min: 2,
-    // As many as a room's document names; all other tabs of the run take part without a vote.
+    // The room document lists at most nine voters. All other tabs take part as non-voters.
     max: 9,
     canChange: false,
   },
@@ -28,7 +28,7 @@ export const facts = {
     ],
   },
   bears: {
-    // Uniform deliveries need a majority; otherwise who is left goes on, however few.
+    // Uniform delivery needs a majority. Otherwise any number of remaining nodes can continue.
     crashes: (voters, { uniform }) => (uniform ? crashesTolerated(voters) : voters - 1),
   },
   rules: { ofReports: ({ fifo }) => deliveryRules(fifo ? 'fifo-order' : null), sayings },

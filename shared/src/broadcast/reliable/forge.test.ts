@@ -28,8 +28,8 @@ function solo(options: object): Solo<ReliableState, ReliableMessage> {
   return a;
 }
 
-describe('whoever votes for all', () => {
-  it('makes a node deliver what a majority has not: it says to have what it is only being sent', () => {
+describe('a Byzantine node with the vote-for-all strategy', () => {
+  it('causes a uniform delivery without a real majority by acknowledging falsely', () => {
     const a = solo({ uniform: true });
     a.propose(1, 'x');
     const onDisk = a.flush();
@@ -40,7 +40,7 @@ describe('whoever votes for all', () => {
     expect(delivered(a.flush())).toEqual(['a/1 x']);
   });
 
-  it('says to have what anybody else says to have, and nothing where that is nothing', () => {
+  it('echoes the holdings in acknowledgements and digests, but not empty or dropped ones', () => {
     const holdings = [{ origin: 'a', upTo: 3, ahead: [] }];
     const claimed = [{ type: 'acknowledge', holdings }];
     expect(forgery.agree({ type: 'acknowledge', holdings }, context)).toEqual(claimed);
@@ -50,24 +50,24 @@ describe('whoever votes for all', () => {
   });
 });
 
-describe('whoever speaks for others', () => {
-  it('is believed, since a relayed message names its origin, and takes the place of what that one says', () => {
+describe('a Byzantine node that impersonates others', () => {
+  it('gets a forged relay delivered in place of the origin’s real message', () => {
     const a = solo({});
     const forged = forgery.impersonate(broadcast('liar', 'a lie'), 'b', context);
-    if (forged === null) throw new Error('it can be told');
+    if (forged === null) throw new Error('impersonation failed');
     a.deliver('liar', forged);
     expect(delivered(a.flush())).toEqual(['b/1 a lie']);
     a.deliver('b', broadcast('b', 'the truth'));
     expect(delivered(a.flush())).toEqual([]);
   });
 
-  it('can not acknowledge for them: whose word that is, the host knows', () => {
+  it('cannot forge another node’s acknowledgement', () => {
     const vote: ReliableMessage = { type: 'acknowledge', holdings: [{ origin: 'a', upTo: 1, ahead: [] }] };
     expect(forgery.impersonate(vote, 'b', context)).toBeNull();
   });
 });
 
-it('who says to have more than it has is not given what it lacks', () => {
+it('does not send messages to a peer whose digest falsely claims to have them', () => {
   const a = solo({});
   const digest: ReliableMessage = {
     type: 'digest',
@@ -75,7 +75,7 @@ it('who says to have more than it has is not given what it lacks', () => {
     asks: false,
   };
   const lied = forgery.forge(digest, 'other-state', context);
-  if (lied === null) throw new Error('it can be told');
+  if (lied === null) throw new Error('the mutation failed');
   a.deliver('b', digest);
   a.deliver('liar', lied);
   a.propose(1, 'x');

@@ -3,8 +3,8 @@ import { forgeCarried, further } from '../common/forge.js';
 import type { Holding, ReliableMessage } from './messages.js';
 
 /**
- * How its messages are made lies. It is built for nodes that crash, not for such that lie: whoever gets a broadcast first under a name keeps
- * that one, and whoever says to have it is believed.
+ * The message mutator for reliable broadcast. The protocol tolerates only crashes: a node keeps the first
+ * payload that it receives for an id, and trusts every acknowledgement.
  */
 export const forgery: Forgery<ReliableMessage> = {
   wordOf,
@@ -36,7 +36,10 @@ function forge(message: ReliableMessage, lie: Lie, { random }: LiarContext): Rel
   return { ...message, holdings };
 }
 
-/** Says to all that it has on its disk whatever it is sent, and whatever anybody else says to have: where deliveries are uniform, a vote. */
+/**
+ * Falsely acknowledges every message that the node receives or sees acknowledged. With uniform delivery, an
+ * acknowledgement acts as a vote.
+ */
 function agree(message: ReliableMessage): readonly ReliableMessage[] {
   const holdings = claimed(message);
   return holdings.length === 0 ? [] : [{ type: 'acknowledge', holdings }];
@@ -55,7 +58,10 @@ function claimed(message: ReliableMessage): readonly Holding[] {
   }
 }
 
-/** Its own broadcasts as if it relayed another's. An acknowledgement is its sender's, and names nobody: that can't be forged. */
+/**
+ * Disguises the node's own broadcasts as relayed ones from another origin. An acknowledgement cannot be
+ * forged, because it has no sender field.
+ */
 function impersonate(message: ReliableMessage, as: NodeId): ReliableMessage | null {
   if (message.type !== 'broadcast') return null;
   return { type: 'relay', messages: message.messages.map((each) => ({ ...each, origin: as })) };

@@ -15,7 +15,7 @@ const delivery = (message: Message): Effect<ReliableMessage> => ({
   output: { type: 'delivery', ...message },
 });
 
-/** A checker that has seen `a` be asked for x and y. */
+/** Wraps a checker that has seen `a` receive requests to broadcast x and y. */
 class Watch {
   readonly checker: ReliableChecker;
   readonly #options;
@@ -33,7 +33,7 @@ class Watch {
     return this.#step(node, { type: 'timeout', now: 0, timer: 't' }, effects);
   }
 
-  /** These entries are on the node's disk, and it has been told. */
+  /** Writes these entries to the node's disk and completes the write. */
   writes(node: string, ...entries: readonly Entry[]): this {
     this.#write += 1;
     const ops = entries.map((value) => ({ kind: 'append', index: ++this.#index, value }) as const);
@@ -42,7 +42,7 @@ class Watch {
     return this;
   }
 
-  /** The node has it on disk, and delivers it. */
+  /** Makes the node persist the message and then deliver it. */
   delivers(node: string, message: Message): Violation | null {
     return this.writes(node, { kind: 'message', message }).does(node, delivery(message));
   }
@@ -57,19 +57,19 @@ class Watch {
   }
 }
 
-describe('promise-needs-disk falls', () => {
+describe('the promise-needs-disk invariant', () => {
   test.each<[string, ReliableMessage]>([
-    ['sends what it has not written', { type: 'broadcast', messages: [x] }],
-    ['relays what it has not written', { type: 'relay', messages: [x] }],
+    ['sends an unwritten message', { type: 'broadcast', messages: [x] }],
+    ['relays an unwritten message', { type: 'relay', messages: [x] }],
     [
-      'says to have what it has not written',
+      'acknowledges an unwritten message',
       { type: 'acknowledge', holdings: [{ origin: 'a', upTo: 1, ahead: [] }] },
     ],
     [
-      'says so of one further on',
+      'lists an unwritten message in a digest',
       { type: 'digest', asks: false, holdings: [{ origin: 'a', upTo: 0, ahead: [1] }] },
     ],
-  ])('when a node %s', (_what, message) => {
+  ])('is violated when a node %s', (_what, message) => {
     const watch = new Watch();
     expect(watch.does('b', { type: 'send', to: 'c', message })?.rule).toBe('promise-needs-disk');
     const honest = new Watch().writes('b', { kind: 'message', message: x });
@@ -77,7 +77,7 @@ describe('promise-needs-disk falls', () => {
   });
 });
 
-test('delivery-needs-disk falls when a delivery is said before it is written', () => {
+test('reports a delivery that is indicated before it is on disk', () => {
   expect(new Watch().does('a', delivery(x))?.rule).toBe('delivery-needs-disk');
   expect(new Watch().delivers('a', x)).toBeNull();
   const uniform = new Watch({ uniform: true });
@@ -85,7 +85,7 @@ test('delivery-needs-disk falls when a delivery is said before it is written', (
   expect(uniform.does('a', delivery(x))?.rule).toBe('delivery-needs-disk');
 });
 
-test('delivery-needs-majority falls when a uniform delivery is held by too few', () => {
+test('reports a uniform delivery of a message that fewer than a majority have on disk', () => {
   const marked: Entry = { kind: 'delivered', origin: 'a', sequence: 1 };
   const watch = new Watch({ uniform: true }).writes('a', { kind: 'message', message: x }, marked);
   expect(watch.does('a', delivery(x))?.rule).toBe('delivery-needs-majority');
@@ -94,30 +94,30 @@ test('delivery-needs-majority falls when a uniform delivery is held by too few',
   expect(enough.does('a', delivery(x))).toBeNull();
 });
 
-test('fifo-order falls when a later broadcast comes before an earlier one, unless that is given up', () => {
+test('reports an out-of-order delivery only when FIFO order is enabled', () => {
   expect(new Watch({ fifo: true }).delivers('b', y)?.rule).toBe('fifo-order');
   expect(new Watch().delivers('b', y)).toBeNull();
 });
 
-test('missed-needs-dropped falls when a node gives up what nobody has dropped', () => {
+test('reports a node that abandons a message that no node has dropped', () => {
   const data = { origin: 'a', first: 1, last: 1 };
   expect(new Watch().does('b', { type: 'note', code: 'broadcast-missed', data })?.rule).toBe(
     'missed-needs-dropped',
   );
 });
 
-describe('at quiescence', () => {
-  test('agreement is asked of those that remain alone', () => {
+describe('checks at quiescence', () => {
+  test('requires agreement only among the surviving nodes', () => {
     const watch = new Watch();
     watch.delivers('a', x);
     watch.delivers('b', x);
     expect(watch.checker.atQuiescence(['a', 'b', 'c'])).toMatchObject({ rule: 'agreement', node: 'c' });
     expect(watch.checker.atQuiescence(['a', 'b'])).toBeNull();
-    // Whoever delivered it is gone for good, and nobody else has it.
+    // The nodes that delivered the message have crashed permanently, and no other node has it.
     expect(watch.checker.atQuiescence(['c'])).toBeNull();
   });
 
-  test('uniform agreement is asked for what those delivered that are gone, too', () => {
+  test('requires uniform agreement even on messages that only crashed nodes delivered', () => {
     const watch = new Watch({ uniform: true });
     const marked: Entry = { kind: 'delivered', origin: 'a', sequence: 1 };
     for (const node of ['a', 'b']) watch.writes(node, { kind: 'message', message: x });
@@ -125,7 +125,7 @@ describe('at quiescence', () => {
     expect(watch.checker.atQuiescence(['b', 'c'])).toMatchObject({ rule: 'uniform-agreement' });
   });
 
-  test('validity is asked of an origin that took a broadcast on and remains', () => {
+  test('requires a surviving origin to deliver a broadcast that it accepted', () => {
     const watch = new Watch();
     watch.does('a', { type: 'reply', request: 0, result: encodeAccepted(x) });
     expect(watch.checker.atQuiescence(['a', 'b'])).toMatchObject({ rule: 'validity', node: 'a' });

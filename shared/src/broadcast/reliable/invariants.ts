@@ -20,34 +20,37 @@ import type { ReliableState } from './state.js';
 
 const sentences = {
   ...sharedSentences,
-  validity: 'What a node took on that remains, it delivers.',
+  validity: 'A surviving node eventually delivers every broadcast that it accepted.',
   agreement:
-    'What a node delivers that remains, all that remain deliver, unless it was dropped from full stores.',
+    'If a surviving node delivers a message, all surviving nodes deliver it, unless it was dropped from full stores.',
   'uniform-agreement':
-    'What any node delivers, even one that is gone for good, all that remain deliver, unless it was dropped from full stores.',
+    'If any node delivers a message, even one that later crashes permanently, all surviving nodes deliver it, unless it was dropped from full stores.',
   'delivery-needs-majority':
-    'Where deliveries are uniform, only what a majority of the voters has on disk is delivered.',
+    'With uniform delivery, a message is delivered only after a majority of the voters has it on disk.',
   'delivery-needs-disk':
     'A delivery is on disk before it is indicated, so that a restart does not repeat it.',
-  'promise-needs-disk': 'No node sends, or says to have, what its disk does not hold yet.',
+  'promise-needs-disk': 'A node sends or acknowledges a message only after it is on disk.',
   'fifo-order':
-    'Where order is FIFO, the broadcasts of one origin are delivered in the order in which it made them.',
-  'missed-needs-dropped': 'A node gives up only what another has dropped from its full store.',
+    'With FIFO order, the broadcasts of one origin are delivered in the order in which they were sent.',
+  'missed-needs-dropped': 'A node abandons a message only if another node has dropped it from a full store.',
 } as const;
 
-/** Modules 3.2 and 3.3, in their crash-recovery form (3.6), and 3.8 where order is FIFO. */
+/**
+ * Checks the properties of reliable and uniform reliable broadcast (modules 3.2 and 3.3) in their
+ * crash-recovery form (3.6), and FIFO order (3.8) if it is enabled.
+ */
 export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMessage> {
   readonly rules = rulesOf(sentences);
   readonly #options: ReliableOptions;
   readonly #voters: readonly NodeId[];
   readonly #mirrors = new Map<NodeId, Mirror>();
-  /** What was dropped anywhere, by origin and sequence. */
+  /** The sequence numbers that any node has dropped, by origin. */
   readonly #dropped = new Map<NodeId, Set<number>>();
-  /** By node and origin: up to where what it dropped is in there. */
+  /** For each node and origin, the watermark up to which its drops have been added to `#dropped`. */
   readonly #notedUpTo = new Map<string, number>();
-  /** What each node has given up: `origin/sequence`. */
+  /** The messages that each node has abandoned, as `origin/sequence`. */
   readonly #missed = new Map<NodeId, Set<string>>();
-  /** At each node the last number of each origin that was delivered. */
+  /** For each node, the last sequence number that it delivered from each origin. */
   readonly #last = new Map<NodeId, Map<NodeId, number>>();
 
   constructor(voters: readonly NodeId[], options: ReliableOptions) {
@@ -85,7 +88,7 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
         return {
           rule: 'validity',
           node: id.origin,
-          why: `it never delivered ${name}, which it had taken on`,
+          why: `it never delivered ${name}, which it had accepted`,
         };
       }
       if (!delivered.has(name)) continue;
@@ -93,7 +96,7 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
         if (this.memberOf(node).delivered.has(name)) continue;
         if (this.#missed.get(node)?.has(`${id.origin}/${id.sequence}`)) continue;
         const rule = uniform ? 'uniform-agreement' : 'agreement';
-        return { rule, node, why: `it never delivered ${name}, which another did` };
+        return { rule, node, why: `it never delivered ${name}, which another node delivered` };
       }
     }
     return null;
@@ -126,7 +129,7 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     const name = broadcastName(delivery);
     const delivered = mirror.origins[origin]?.delivered;
     if (delivered === undefined || !(sequence <= delivered.upTo || delivered.ahead.includes(sequence))) {
-      return { rule: 'delivery-needs-disk', node, why: `its disk does not say that ${name} is delivered` };
+      return { rule: 'delivery-needs-disk', node, why: `it delivers ${name} before the delivery is on disk` };
     }
     const holders = this.#voters.filter((voter) => hasOne(this.#mirrorOf(voter), origin, sequence));
     if (this.#options.uniform && holders.length < majority(this.#voters.length)) {
@@ -159,7 +162,10 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     return null;
   }
 
-  /** It may have crashed between the write and its word. */
+  /**
+   * Checks the abandoned ranges on a restarted node's disk, because it may have crashed before emitting their
+   * notes.
+   */
   #recallMissed(node: NodeId, disk: DiskImage): Violation | null {
     for (const entry of readDisk(disk, this.#options.uniform).entries) {
       const violation = entry.kind === 'missed' ? this.#checkMissed(node, entry) : null;
@@ -177,13 +183,13 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     for (let sequence = Number(first); sequence <= Number(last); sequence++) {
       missed.add(`${origin}/${sequence}`);
       if (this.#dropped.get(String(origin))?.has(sequence)) continue;
-      const why = `it gives up ${sequence} of ${origin}, which nobody has dropped`;
+      const why = `it abandons ${sequence} of ${origin}, which no node has dropped`;
       return { rule: 'missed-needs-dropped', node, why };
     }
     return null;
   }
 
-  /** A node has dropped what it had and does not hold any more. */
+  /** Records the messages that a node drops when it compacts its log. */
   #noteDropped(node: NodeId, state: ReliableState, effects: readonly Effect<ReliableMessage>[]): void {
     const drops = effects.some(
       (effect) => effect.type === 'persist' && effect.ops.some(({ kind }) => kind === 'compactTo'),
@@ -228,7 +234,7 @@ function checkPromise(node: NodeId, mirror: Mirror, message: ReliableMessage): V
     case 'digest':
     case 'dropped': {
       const early = message.holdings.find((holding: Holding) => !hasOnDisk(mirror, holding.origin, holding));
-      return early === undefined ? null : broken(`says to have ${early.upTo} and more of ${early.origin}`);
+      return early === undefined ? null : broken(`acknowledges messages of ${early.origin} up to ${early.upTo} or beyond`);
     }
   }
 }

@@ -3,15 +3,15 @@ import { sent } from '../../testing/index.js';
 import type { ReliableMessage } from './messages.js';
 import { broadcast, has, kinds, meet, of, type Server, solo, started } from './testing/index.js';
 
-/** How many messages each frame to `to` carries, and of which type. */
+/** Returns the type and broadcast count of each message that the effects send to `to`. */
 function frames(effects: Parameters<typeof sent<ReliableMessage>>[0], to: string): [string, number][] {
   return sent(effects).flatMap(([node, message]) =>
     node === to && 'messages' in message ? [[message.type, message.messages.length] as [string, number]] : [],
   );
 }
 
-describe('what a node lacks', () => {
-  test('goes in frames of 64 messages, and 128 KiB, at most', () => {
+describe('sending missing messages to a peer', () => {
+  test('sends at most 64 messages and 128 KiB per frame', () => {
     for (const [bytes, expected] of [
       [1, [64, 6]],
       [16_384, [8, 8, 8, 8, 8, 8, 8, 8, 6]],
@@ -25,7 +25,7 @@ describe('what a node lacks', () => {
     }
   });
 
-  test('goes as a broadcast or a relay, by whose it is', () => {
+  test('sends its own messages as broadcasts and other origins’ messages as relays', () => {
     const a = started({ eager: true });
     a.step({ type: 'peerDown', peer: 'c' });
     a.deliver('b', broadcast(of('b', 1)));
@@ -38,7 +38,7 @@ describe('what a node lacks', () => {
     ]);
   });
 
-  test('is given as far as its window has room, and the rest with each acknowledgement', () => {
+  test('fills the window and sends more after each acknowledgement', () => {
     const a = started({ windowMax: 2 });
     for (let i = 1; i <= 5; i++) a.propose(i, 'x');
     expect(frames(a.flush(), 'b')).toEqual([
@@ -50,14 +50,14 @@ describe('what a node lacks', () => {
     expect(frames(a.deliver('b', has('a', 5)), 'b')).toEqual([]);
   });
 
-  test('is not sent twice because the log is looked at anew', () => {
+  test('does not resend an unacknowledged message when it rescans the log', () => {
     const a = started();
     a.propose(1, 'x');
     a.flush();
     expect(kinds(a.step({ type: 'suspect', node: 'c' }))).toEqual([]);
   });
 
-  test('and could not take before is given once it can', () => {
+  test('sends skipped messages once the peer’s window has advanced', () => {
     const a = started({ windowMax: 2 });
     for (let i = 1; i <= 4; i++) a.propose(i, 'x');
     a.flush();
@@ -65,14 +65,14 @@ describe('what a node lacks', () => {
     expect(frames(a.deliver('b', has('a', 2)), 'b')).toEqual([['broadcast', 2]]);
   });
 
-  test('is not given before it has said what it has', () => {
+  test('sends nothing until the peer has sent its digest', () => {
     const a = solo();
     a.start('b');
     a.propose(1, 'x');
     expect(kinds(a.flush())).toEqual([]);
   });
 
-  test('is given anew on a new link, whatever was under way on the last one', () => {
+  test('resends unacknowledged messages after a reconnection', () => {
     const a = started();
     a.propose(1, 'x');
     a.flush();
@@ -83,7 +83,7 @@ describe('what a node lacks', () => {
     ]);
   });
 
-  test('of others comes from a voter where there are no rounds of digests, if its origin has no vote', () => {
+  test('makes a voter relay a non-voter’s messages when periodic digests are off', () => {
     const relays = (syncEveryMs: number, origin: string, voters: readonly string[]): string[] => {
       const a = solo({ syncEveryMs }, voters);
       a.start(origin, 'other');
@@ -98,14 +98,14 @@ describe('what a node lacks', () => {
   });
 });
 
-describe('what another is responsible for', () => {
+describe('messages that another node is responsible for', () => {
   const digest = (upTo: number): ReliableMessage => ({
     type: 'digest',
     holdings: [{ origin: 'b', upTo, ahead: [] }],
     asks: false,
   });
 
-  test('is given by this node as well once a whole round has not brought it', () => {
+  test('relays a message that a peer still lacks after a full anti-entropy round', () => {
     const a = started({ syncEveryMs: 1_000 });
     a.deliver('b', broadcast(of('b', 1)));
     a.flush();
@@ -119,10 +119,10 @@ describe('what another is responsible for', () => {
   });
 });
 
-describe('what a node says to have', () => {
+describe('a peer’s reported holdings', () => {
   const heldBy = (a: Server, node: string): unknown => a.state.peers[node]?.has;
 
-  test('counts no further ahead than an honest one would be', () => {
+  test('ignores sequence numbers more than the maximum window ahead', () => {
     const a = started();
     a.deliver('b', has('b', 2, [5, 1_026, 1_027]));
     expect(heldBy(a, 'b')).toEqual({ b: { upTo: 2, ahead: [5, 1_026] } });
@@ -130,7 +130,7 @@ describe('what a node says to have', () => {
     expect(heldBy(a, 'b')).toMatchObject({ c: { upTo: 0, ahead: [1_024] } });
   });
 
-  test('is remembered of the last 4096 origins that it has named', () => {
+  test('keeps holdings only for the last 4096 origins that the peer reported', () => {
     const a = started();
     for (let first = 0; first < 4_352; first += 256) {
       const holdings = Array.from({ length: 256 }, (_, i) => ({
@@ -145,7 +145,7 @@ describe('what a node says to have', () => {
   });
 });
 
-test('who answers is sent what it lacks at the usual pace again', () => {
+test('resets the retransmission backoff when the peer answers', () => {
   const a = started({ retransmitMs: 100, syncEveryMs: 0 });
   a.step({ type: 'peerDown', peer: 'c' });
   for (const request of [1, 2]) a.propose(request, 'x');

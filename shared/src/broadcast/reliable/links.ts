@@ -6,13 +6,13 @@ import { isSuspected, known, type Peer, type ReliableState } from './state.js';
 import { entryAt, type Step, send } from './step.js';
 import { isInStore } from './store.js';
 
-/** Reliable links: what a node lacks goes to it, by whoever is responsible, again and again until it says that it has it. */
+/** Reliable links: the responsible node retransmits each message to a peer until the peer acknowledges it. */
 
 export const retransmitTimer = 'retransmit';
-/** A node that never answers is asked ever more seldom, down to once in this many times the usual wait. */
+/** Maximum factor by which the retransmission interval grows for a peer that does not answer. */
 export const backoffMax = 16;
 
-/** Gives a node more of what it lacks, as far as its window has room. */
+/** Sends a peer the messages that it lacks, until its window is full. */
 export function give(step: Step, to: NodeId, peer: Peer): void {
   const { state } = step;
   if (!peer.isUp || !peer.isSynced) return;
@@ -34,26 +34,33 @@ export function give(step: Step, to: NodeId, peer: Peer): void {
   transmit(step, to, given);
 }
 
-/** Whether a node would take a message: too far beyond what it has, it would only fill the window. */
+/**
+ * Returns whether the message is within the peer's receive window. The peer would ignore a message beyond it,
+ * which would then block the send window.
+ */
 function isTakenBy(peer: Peer, { origin, sequence }: Message, windowMax: number): boolean {
   return sequence <= (known(peer.has, origin)?.upTo ?? 0) + windowMax;
 }
 
-/** To all whom there is a link to. */
+/** Sends every connected peer the messages that it lacks. */
 export function giveAll(step: Step): void {
   for (const [node, peer] of Object.entries(step.state.peers)) give(step, node, peer);
 }
 
-/** Looks at the whole log anew for a node: what it has, or who is responsible for what, has changed. */
+/**
+ * Makes the next send rescan the whole log for this peer, because its holdings or the responsibility for
+ * relaying have changed.
+ */
 export function lookAgain(peer: Peer): void {
   peer.cursor = 0;
   peer.hasSkipped = false;
 }
 
 /**
- * Lazy reliable broadcast (algorithm 3.2): an origin is responsible for its messages, and once it is suspected everybody who has them.
- * Eager (3.3): everybody is, for all messages. In a large room nodes without a vote have few links but those to the voters: where no
- * rounds of digests spread what they say, the voters do.
+ * Returns whether this node must send an origin's messages to peers that lack them. In lazy reliable
+ * broadcast (algorithm 3.2) the origin is responsible until it is suspected, and then every node is. In eager
+ * broadcast (3.3) every node always is. Without periodic digests, voters also relay for non-voters, which
+ * have few links in a large room.
  */
 export function isResponsible(state: ReliableState, origin: NodeId): boolean {
   const { self, voters, options } = state;
@@ -61,7 +68,7 @@ export function isResponsible(state: ReliableState, origin: NodeId): boolean {
   return options.eager || speaksForOthers || origin === state.self || isSuspected(state, origin);
 }
 
-/** Sends again what was not acknowledged in time. */
+/** Retransmits the messages that the peer has not acknowledged in time, with exponential backoff. */
 export function retransmit(step: Step, to: NodeId, peer: Peer): void {
   const { state, now } = step;
   const waitMs = state.options.retransmitMs * Math.min(backoffMax, 2 ** peer.tries);
@@ -77,10 +84,11 @@ export function retransmit(step: Step, to: NodeId, peer: Peer): void {
   transmit(step, to, late);
 }
 
-/** Takes note of what a node says to have, and goes on with what it lacks. */
+/** Records the messages that a peer reports having, and removes them from its unacknowledged list. */
 export function learnHoldings(state: ReliableState, peer: Peer, holdings: readonly Holding[]): void {
   for (const { origin, upTo, ahead } of holdings) {
-    // No honest node has more than a window ahead; a liar's numbers would fill this node's memory.
+    // A correct node is never more than a window ahead. Larger numbers from a Byzantine peer would exhaust
+    // memory.
     const near = ahead.filter((sequence) => sequence <= upTo + windowLimit);
     join(peer.has, origin, { upTo, ahead: near });
   }
@@ -93,7 +101,10 @@ export function learnHoldings(state: ReliableState, peer: Peer, holdings: readon
   });
 }
 
-/** Adds to what is known of an origin in a record, which forgets the first of too many. */
+/**
+ * Merges sequence numbers into the record's set for an origin. If the record has too many origins, the oldest
+ * is removed.
+ */
 export function join(
   record: { [origin: NodeId]: Received },
   origin: NodeId,
@@ -106,12 +117,15 @@ export function join(
   for (const sequence of ahead) add(received, sequence);
 }
 
-/** Notes that a node is to be told what this one has of an origin. */
+/** Schedules an acknowledgement to the peer for this origin's messages. */
 export function owe(peer: Peer, origin: NodeId): void {
   peer.owed[origin] = true;
 }
 
-/** Acknowledges what is on disk. Origins of which more is being written wait for that, unless `all` are to be told now. */
+/**
+ * Sends the scheduled acknowledgements for messages on disk. Unless `all` is true, an origin with writes in
+ * progress is postponed.
+ */
 export function acknowledge(step: Step, all: boolean): void {
   const { state } = step;
   for (const [node, peer] of Object.entries(state.peers)) {
@@ -138,7 +152,7 @@ export function lacks(
   return has === undefined || !includes(has, sequence);
 }
 
-/** Own broadcasts and others' in messages of their own, none of them larger than a frame should be. */
+/** Sends this node's own messages as `broadcast` and all others as `relay`, split to fit into frames. */
 function transmit(step: Step, to: NodeId, messages: readonly Message[]): void {
   const { self } = step.state;
   sendParts(
@@ -170,7 +184,10 @@ function sendParts(step: Step, to: NodeId, type: 'broadcast' | 'relay', messages
   if (part.length > 0) send(step, to, { type, messages: part });
 }
 
-/** The last entry of the log that this node gives though others are responsible: they have had a whole round to do so. */
+/**
+ * Returns the last log index that this node relays even when it is not responsible, because the responsible
+ * nodes have had a full anti-entropy round to do so.
+ */
 export function servedUpTo({ options, durableIndex, settledIndex }: ReliableState): Index {
   return options.syncEveryMs === 0 ? durableIndex : settledIndex;
 }

@@ -15,33 +15,33 @@ const messages: readonly ReliableMessage[] = [
 const holdings = (one: object): object => ({ type: 'acknowledge', holdings: [{ ...holding, ...one }] });
 const many = <T>(count: number, one: T): T[] => Array.from({ length: count }, () => one);
 
-group('a message of reliable broadcast', () => {
-  test.each(messages)('is read as it was written: $type', (one) => {
+group('reliable broadcast messages', () => {
+  test.each(messages)('parses a $type message unchanged', (one) => {
     expect(parseMessage(one)).toEqual(one);
   });
 
   test.each([
     ['no messages', { type: 'broadcast', messages: [] }],
-    ['more messages than a frame has', { type: 'relay', messages: many(65, message) }],
-    ['a message without a number', { type: 'relay', messages: [{ ...message, sequence: 0 }] }],
-    ['a message without an incarnation', { type: 'relay', messages: [{ ...message, incarnation: 0 }] }],
+    ['too many broadcasts', { type: 'relay', messages: many(65, message) }],
+    ['sequence number 0', { type: 'relay', messages: [{ ...message, sequence: 0 }] }],
+    ['incarnation 0', { type: 'relay', messages: [{ ...message, incarnation: 0 }] }],
     [
       'a payload that is too large',
       { type: 'relay', messages: [{ ...message, payload: new Uint8Array(65_537) }] },
     ],
     [
-      'a number of holdings beyond all origins',
+      'too many holdings',
       { type: 'digest', holdings: many(257, holding), asks: false },
     ],
     ['a watermark below 0', holdings({ upTo: -1 })],
-    ['more ahead than a window holds', holdings({ ahead: many(1_025, 5) })],
-    ['a question that is no answer', { type: 'digest', holdings: [], asks: 1 }],
-    ['another type', { type: 'gossip' }],
-  ])('is refused with %s', (_what, given) => {
+    ['too many numbers ahead of the watermark', holdings({ ahead: many(1_025, 5) })],
+    ['a non-boolean asks field', { type: 'digest', holdings: [], asks: 1 }],
+    ['an unknown type', { type: 'gossip' }],
+  ])('rejects a message with %s', (_what, given) => {
     expect(() => parseMessage(given)).toThrow();
   });
 
-  test('is shown with the first of what it carries', () => {
+  test('describes a message by its first broadcast or holding', () => {
     expect(messages.map(describe)).toEqual([
       { kind: 'Broadcast', reign: 0, entries: 2, summary: { origin: 'b', sequence: 3 } },
       { kind: 'Relay', reign: 0, entries: 1, summary: { origin: 'b', sequence: 3 } },

@@ -3,34 +3,49 @@ import { type BroadcastId, type MessageInfo, messageParser, type NodeId } from '
 import type { Received } from '../common/received.js';
 import { payload, positive, sender, whole, windowLimit } from '../common/schemas.js';
 
-/** One broadcast as it travels and is stored. */
+/** One broadcast with its id and payload, as it is sent and stored. */
 export type Message = BroadcastId & { readonly payload: Uint8Array };
 
-/** Of one origin the sequence numbers that the sender has on its disk, or has given up. */
+/** The sequence numbers from one origin that the sender has on disk or has abandoned. */
 export type Holding = { readonly origin: NodeId } & Readonly<Received>;
 
-/** From their origin. */
+/** Carries broadcasts sent directly by their origin. */
 export type Broadcast = { readonly type: 'broadcast'; readonly messages: readonly Message[] };
-/** From another node that holds them. */
+/** Carries broadcasts forwarded by a node other than their origin. */
 export type Relay = { readonly type: 'relay'; readonly messages: readonly Message[] };
-/** "I have these on my disk": an acknowledgement, of some origins. */
+/** Acknowledges the messages that the sender has on disk, for some origins. */
 export type Acknowledge = { readonly type: 'acknowledge'; readonly holdings: readonly Holding[] };
-/** "This is all that I have": whoever has more gives it. `asks`: its receiver answers with its own. */
+/**
+ * Lists all the messages that the sender has, so that the receiver can send any that are missing. If `asks`
+ * is true, the receiver replies with its own digest.
+ */
 export type Digest = {
   readonly type: 'digest';
   readonly holdings: readonly Holding[];
   readonly asks: boolean;
 };
-/** "These I can't give": dropped from its sender's full store, or given up there. Its receiver lacks some of them. */
+/**
+ * Lists messages that the receiver lacks and that the sender cannot supply, because it has dropped them from
+ * a full store or abandoned them.
+ */
 export type Dropped = { readonly type: 'dropped'; readonly holdings: readonly Holding[] };
 export type ReliableMessage = Broadcast | Relay | Acknowledge | Digest | Dropped;
 
-/** Messages in one frame, and the bytes of their payloads, as of two of the largest: far below what a frame may carry. */
+/**
+ * Maximum number of broadcasts and of payload bytes in one message. Two of the largest payloads fit, well
+ * below the frame limit.
+ */
 export const messagesPerFrameMax = 64;
 export const bytesPerFrameMax = 128 * 1024;
-/** Origins of which a node says what it has, and nodes that it knows: beyond, those that are gone make room. */
+/**
+ * Maximum number of active origins, and of peers, that a node tracks. Beyond this, departed nodes are
+ * evicted.
+ */
 export const nodesMax = 256;
-/** Origins that have made room, and of which it still knows what it had: whatever comes of them again is no news. */
+/**
+ * Maximum number of evicted origins whose received sequence numbers are still remembered, so that their
+ * messages are not delivered again.
+ */
 export const goneMax = 4_096;
 
 const messages = v.pipe(
@@ -57,7 +72,7 @@ export const parseMessage = messageParser<ReliableMessage>('reliable broadcast',
   dropped: v.strictObject({ type: v.literal('dropped'), holdings }),
 });
 
-/** What the screen shows of a message. */
+/** Summarises a message for display in the UI. */
 export function describe(message: ReliableMessage): MessageInfo {
   const kind = message.type.charAt(0).toUpperCase() + message.type.slice(1);
   switch (message.type) {

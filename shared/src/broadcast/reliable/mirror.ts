@@ -5,11 +5,11 @@ import { readDisk } from './recovery.js';
 import { createOrigin, type Entry, known, type Origin } from './state.js';
 import { learn, nameOf } from './store.js';
 
-/** What the checker knows of one node's disk: by what it was told to write, and what that node was told is written. */
+/** The checker's model of one node's disk, built from the node's writes and their completion events. */
 export type Mirror = {
   readonly isUniform: boolean;
   origins: { [origin: NodeId]: Origin };
-  /** Of each message that it ever held, on its disk at some time: its sequence number by origin. */
+  /** The writes that have been issued but have not completed. */
   readonly pending: { readonly write: WriteId; readonly ops: readonly DiskOp[] }[];
 };
 
@@ -17,7 +17,7 @@ export function createMirror(isUniform: boolean): Mirror {
   return { isUniform, origins: readDisk(emptyDisk, isUniform).origins, pending: [] };
 }
 
-/** Before the step's own effects: what it was told is on disk, is. */
+/** Applies the writes that this event reports as durable. Call it before checking the step's effects. */
 export function completeWrites(mirror: Mirror, event: ProcessEvent<unknown>): void {
   if (event.type === 'start') return restart(mirror, event.disk);
   if (event.type !== 'persisted') return;
@@ -33,13 +33,13 @@ export function beginWrites(mirror: Mirror, effects: readonly Effect<unknown>[])
   }
 }
 
-/** All of these are on its disk, or were, or are given up there. */
+/** Returns whether the node has persisted or abandoned all of these messages at some time. */
 export function hasOnDisk({ origins }: Mirror, name: NodeId, { upTo, ahead }: Readonly<Received>): boolean {
   const have = known(origins, name)?.have ?? { upTo: 0, ahead: [] };
   return upTo <= have.upTo && ahead.every((sequence) => includes(have, sequence));
 }
 
-/** This one is on its disk, or was, or is given up there. */
+/** Returns whether the node has persisted or abandoned this message at some time. */
 export function hasOne({ origins }: Mirror, name: NodeId, sequence: number): boolean {
   const have = known(origins, name)?.have;
   return have !== undefined && includes(have, sequence);

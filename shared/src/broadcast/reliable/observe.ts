@@ -4,7 +4,7 @@ import { count } from '../common/received.js';
 import { undelivered } from './delivery.js';
 import type { ReliableState } from './state.js';
 
-/** What the screen shows of a server. */
+/** Returns the summary of a node's state that the UI displays. */
 export function observe(state: ReliableState): Observation {
   const { incarnation, lastSequence, entries, offset, origins, gone, options, suspected } = state;
   const all = Object.entries({ ...origins, ...gone });

@@ -3,7 +3,7 @@ import { seedRandom } from '../../core/index.js';
 import { drawOptions } from './draw-options.js';
 import { parseOptions } from './options.js';
 
-test('options are drawn for seeds over all that may be given, the ends included', () => {
+test('samples each option over its full range, including both ends', () => {
   const drawn = Array.from({ length: 500 }, (_, seed) => drawOptions(seedRandom(seed)));
   const span = (of: (options: ReturnType<typeof parseOptions>) => number): readonly number[] => [
     Math.min(...drawn.map(of)),
@@ -23,11 +23,11 @@ test('options are drawn for seeds over all that may be given, the ends included'
 test.each([
   [{ storeBytesMax: 1_024 }, 'storeBytesMax must be at least twice payloadBytesMax'],
   [{ syncEveryMs: 49 }, 'syncEveryMs must be 0, or at least 50'],
-])('%j is refused: %s', (given, message) => {
+])('rejects %j with the error: %s', (given, message) => {
   expect(() => parseOptions(given)).toThrow(message);
 });
 
-test('a store of two payloads, and a round of digests in 50 ms, are allowed', () => {
+test('accepts a store of exactly two payloads and a digest interval of 50 ms', () => {
   const given = { storeBytesMax: 1_024, payloadBytesMax: 512, syncEveryMs: 50 };
   expect(parseOptions(given)).toMatchObject(given);
 });

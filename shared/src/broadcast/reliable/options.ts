@@ -2,33 +2,45 @@ import { OptionsError, parseNamed } from '../../core/index.js';
 import { type DetectorOptions, parseDetectorOptions } from '../../detector/index.js';
 import { payloadBytesLimit, windowLimit } from '../common/schemas.js';
 
-/** Times are in ms of the lab's clock. */
+/** Options of reliable broadcast. Durations are in milliseconds of cluster time. */
 export type ReliableOptions = {
-  /** Deliver only what a majority of the voters holds on disk: then all get it, even if whoever delivers it crashes for good. */
+  /**
+   * Delivers a message only once a majority of the voters has it on disk, so that all nodes get it even if a
+   * node that delivered it crashes permanently.
+   */
   readonly uniform: boolean;
-  /** Deliver the broadcasts of one origin in the order in which it made them. */
+  /** Delivers the broadcasts of each origin in the order in which they were sent. */
   readonly fifo: boolean;
-  /** Relay everything at once, instead of what comes from nodes that are suspected to have crashed. */
+  /** Relays every message immediately, instead of only the messages of suspected origins. */
   readonly eager: boolean;
-  /** What a node has not acknowledged is sent to it again after this time, and later each time up to 16 times as late. */
+  /**
+   * Time after which an unacknowledged message is retransmitted. It backs off to at most 16 times this value.
+   */
   readonly retransmitMs: number;
-  /** How often a node tells the others what it has, so that they give it what it missed; 0 only when they meet. */
+  /**
+   * Interval at which a node sends digests to recover missed messages. With 0, digests are exchanged only
+   * when a link opens.
+   */
   readonly syncEveryMs: number;
-  /** Messages that may be unacknowledged by one node at a time, and that may come before one that is missing. */
+  /** Maximum number of unacknowledged messages per peer, and of messages accepted beyond a gap. */
   readonly windowMax: number;
-  /** Own broadcasts that some node which can be reached has not acknowledged; beyond, `busy`. */
+  /**
+   * Maximum number of this node's broadcasts that a reachable peer has not acknowledged. Further ones are
+   * refused with `busy`.
+   */
   readonly pendingMax: number;
-  /** Messages kept for those that missed them; beyond, the oldest are dropped. */
+  /** Maximum number of log entries kept for peers that missed them. Beyond this, the oldest are dropped. */
   readonly storeMax: number;
   readonly storeBytesMax: number;
   readonly payloadBytesMax: number;
-  /** Of the failure detector that it stands on. */
+  /** Options of the underlying failure detector. */
   readonly detector: DetectorOptions;
 };
 
 /**
- * A watched node is one that this node has a link to. In a large room few are enough, since suspicions spread, and they
- * change seldom: whoever has no link to an origin any more relays for it, as if it had crashed.
+ * Default detector options. Watching a node requires a link to it, and a few watched nodes suffice because
+ * suspicions spread. They rotate rarely, because losing the link to an origin makes a node relay for it as if
+ * it had crashed.
  */
 const detectorDefaults = { watchedMax: 8, rotateMs: 600_000 } as const;
 
@@ -48,7 +60,10 @@ export const known = {
 
 export const syncEveryMsMin = 50;
 
-/** Checks what a user gave and fills in defaults. Throws `OptionsError` with what to do. */
+/**
+ * Validates user-supplied options and fills in defaults. Throws an `OptionsError` that explains how to fix
+ * invalid ones.
+ */
 export function parseOptions(given: unknown): ReliableOptions {
   const options = parseNamed('reliable', known, given);
   if (options.storeBytesMax < 2 * options.payloadBytesMax) {
@@ -56,7 +71,7 @@ export function parseOptions(given: unknown): ReliableOptions {
   }
   if (options.syncEveryMs > 0 && options.syncEveryMs < syncEveryMsMin) {
     throw new OptionsError(
-      `syncEveryMs must be 0, or at least ${syncEveryMsMin}: each round goes to everybody.`,
+      `syncEveryMs must be 0, or at least ${syncEveryMsMin}, because each round sends a digest to every peer.`,
     );
   }
   return options;

@@ -16,12 +16,12 @@ import type { ReliableOptions } from './options.js';
 import { reliableServer } from './reliable.js';
 import type { ReliableState } from './state.js';
 
-/** What its two Processes say: each hears its own kind alone. */
+/** The messages of the protocol's two processes. Each process receives only its own kind. */
 type Message = ReliableMessage | DetectorMessage;
 
 /**
- * Reliable broadcast on top of a failure detector, as host and simulator know it. A suspicion makes others
- * relay what a node can no longer give, long before its link ends: a frozen tab's may stand for as long as it is frozen.
+ * The protocol definition of reliable broadcast on top of a failure detector. A suspicion makes other nodes
+ * relay for an origin long before its link closes, since a frozen tab's link can stay open indefinitely.
  */
 export const reliable: Protocol<ReliableState, never, Message, ReliableOptions> = {
   ...facts,
@@ -30,13 +30,14 @@ export const reliable: Protocol<ReliableState, never, Message, ReliableOptions> 
     [detectorName]: detectorInstance<ReliableMessage, ReliableOptions>(({ detector }) => detector, 'all'),
   },
   parseMessage: (body, to) => (to === detectorName ? parseDetectorMessage(body) : parseMessage(body)),
-  // Every participant relays broadcasts and runs a failure detector, with or without a vote.
+  // Every participant relays broadcasts and runs a failure detector, whether or not it is a voter.
   senderOf: () => 'participant',
   forgery: { ...facts.forgery, ...forgery },
   describe: (message) => (isDetectorMessage(message) ? describeDetectorMessage(message) : describe(message)),
   bears: {
     ...facts.bears,
-    // A node that this one hears and does not reach gets its broadcasts from others, in rounds of digests alone; until then they are pending.
+    // Across a one-way link failure, a peer gets this node's broadcasts only through other nodes' digest
+    // rounds. They stay pending until then.
     links: ({ syncEveryMs }) => ({ halfLinks: syncEveryMs > 0 }),
     drawOptions,
   },

@@ -18,7 +18,7 @@ const entrySchema = v.variant('kind', [
   v.strictObject({ kind: v.literal('missed'), origin: sender, first: positive, last: positive }),
 ]);
 
-/** What a server's disk holds. */
+/** The state that a node of reliable broadcast keeps on disk. */
 export type Persistent = {
   readonly incarnation: number;
   readonly origins: { [origin: NodeId]: Origin };
@@ -26,7 +26,7 @@ export type Persistent = {
   readonly entries: Entry[];
 };
 
-/** Reads what a server's disk holds. Throws when that is what no server wrote. */
+/** Parses a node's disk contents. Throws if they are invalid. */
 export function readDisk({ values, log, ...rest }: DiskImage, isUniform: boolean): Persistent {
   const origins: { [origin: NodeId]: Origin } = {};
   for (const { origin, have, delivered, missed } of v.parse(droppedSchema, values[droppedKey] ?? [])) {
@@ -40,7 +40,7 @@ export function readDisk({ values, log, ...rest }: DiskImage, isUniform: boolean
   }
   const offset = (log[0]?.index ?? 1) - 1;
   const entries = log.map(({ index, value }, i) => {
-    assert(index === offset + i + 1, 'a log on disk has no gap');
+    assert(index === offset + i + 1, 'the log on disk has a gap');
     const entry = v.parse(entrySchema, value);
     const origin = known(origins, nameOf(entry)) ?? createOrigin();
     origins[nameOf(entry)] = origin;
@@ -51,7 +51,7 @@ export function readDisk({ values, log, ...rest }: DiskImage, isUniform: boolean
   return { incarnation: readIncarnation({ values, log, ...rest }), origins, offset, entries };
 }
 
-/** A restarted server has all that its disk says it has, and has delivered what that says it had. */
+/** Restores a restarted node's stored and delivered messages from its disk. */
 export function recover(state: ReliableState, disk: DiskImage): void {
   const { incarnation, origins, offset, entries } = readDisk(disk, state.options.uniform);
   state.incarnation = incarnation;
@@ -62,11 +62,14 @@ export function recover(state: ReliableState, disk: DiskImage): void {
   state.durableIndex = offset + entries.length;
   for (const entry of entries) if (entry.kind === 'message') state.bytes += entry.message.payload.length;
   const own = originOf(state, state.self);
-  assert(own !== null && own.have.ahead.length === 0, 'own broadcasts go to disk in their order');
+  assert(own !== null && own.have.ahead.length === 0, 'the node’s own broadcasts on disk have a gap');
   state.lastSequence = own.have.upTo;
 }
 
-/** What it delivered in earlier lives, as far as the log still holds it, in that order. */
+/**
+ * Returns the messages that the node delivered before its restart and that are still in the log, in delivery
+ * order.
+ */
 export function deliveriesOf({ entries, origins, options }: ReliableState): Delivery[] {
   return entries.flatMap((entry): Delivery[] => {
     if (entry.kind === 'missed' || (entry.kind === 'message') === options.uniform) return [];
@@ -75,7 +78,7 @@ export function deliveriesOf({ entries, origins, options }: ReliableState): Deli
     if (message === undefined) return [];
     assert(
       includes(known(origins, message.origin)?.delivered ?? { upTo: 0, ahead: [] }, message.sequence),
-      'what the log says is delivered counts as delivered',
+      'a message that the log marks as delivered is not in the delivered set',
     );
     return [{ type: 'delivery', ...message }];
   });

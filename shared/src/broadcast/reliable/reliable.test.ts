@@ -5,7 +5,7 @@ import { parseOptions } from './options.js';
 import { reliableServer } from './reliable.js';
 import { broadcast, has, kinds, meet, of, type Server, started } from './testing/index.js';
 
-test('its options hold those of the failure detector below, checked as such', () => {
+test('validates the nested failure detector options and fills in their defaults', () => {
   expect(parseOptions({ detector: { heartbeatMs: 250 } }).detector).toMatchObject({
     heartbeatMs: 250,
     watchedMax: 8,
@@ -13,8 +13,8 @@ test('its options hold those of the failure detector below, checked as such', ()
   expect(() => parseOptions({ detector: { heartbeat: 250 } })).toThrow('no option "heartbeat"');
 });
 
-describe('a broadcast', () => {
-  test('is on disk before it is answered, sent or delivered', () => {
+describe('broadcasting', () => {
+  test('persists a broadcast before it replies, sends or delivers it', () => {
     const a = started();
     expect(a.propose(1, 'x').map(({ type }) => type)).toEqual(['persist']);
     const effects = a.flush();
@@ -23,7 +23,7 @@ describe('a broadcast', () => {
     expect(delivered(effects)).toEqual(['a/1 x']);
   });
 
-  test('goes on being sent by its origin after a restart, under its first name; the next one has a new incarnation', () => {
+  test('resends a broadcast with its original id after a restart, and uses a new incarnation for the next', () => {
     const a = started();
     a.propose(1, 'x');
     a.flush();
@@ -36,21 +36,21 @@ describe('a broadcast', () => {
     ]);
   });
 
-  test('is refused while too many are unacknowledged by somebody who can be reached', () => {
+  test('refuses a broadcast while a reachable peer has too many unacknowledged ones', () => {
     const a = started({ pendingMax: 2 });
     for (const text of ['x', 'y']) a.propose(1, text);
     a.flush();
     expect(a.propose(3, 'z')).toEqual([{ type: 'refuse', request: 3, error: 'busy' }]);
     a.deliver('b', has('a', 2));
     expect(a.propose(4, 'z')).toEqual([{ type: 'refuse', request: 4, error: 'busy' }]);
-    // The other one is gone: nobody waits for it.
+    // The other peer has disconnected, so it no longer counts.
     a.step({ type: 'peerDown', peer: 'c' });
     expect(a.propose(5, 'z').map(({ type }) => type)).toEqual(['persist']);
   });
 });
 
-describe('a message', () => {
-  test('is acknowledged once it is on disk, and delivered then', () => {
+describe('receiving a message', () => {
+  test('acknowledges and delivers a message only once it is on disk', () => {
     const a = started();
     const effects = a.deliver('b', broadcast(of('b', 1)));
     expect(sent(effects)).toEqual([]);
@@ -60,7 +60,7 @@ describe('a message', () => {
     expect(delivered(durable)).toEqual(['b/1 1']);
   });
 
-  test('that comes again is acknowledged again, and not delivered again: before, during and after its write', () => {
+  test('does not redeliver a duplicate during or after its write, but acknowledges it again', () => {
     const a = started();
     a.deliver('b', broadcast(of('b', 1)));
     expect(a.deliver('b', broadcast(of('b', 1)))).toEqual([]);
@@ -70,7 +70,7 @@ describe('a message', () => {
     expect(delivered([...again, ...a.flush()])).toEqual([]);
   });
 
-  test('is taken once, too, when it comes again between the writes of others: later messages, and such as are missed', () => {
+  test('ignores a duplicate whose write is still pending after an earlier write completes', () => {
     const missed: ReliableMessage = { type: 'dropped', holdings: [{ origin: 'b', upTo: 0, ahead: [3] }] };
     for (const earlier of [broadcast(of('b', 1)), missed]) {
       const a = started();
@@ -82,7 +82,7 @@ describe('a message', () => {
     }
   });
 
-  test('delivered before a restart is not delivered after it, and is told as what was', () => {
+  test('reports earlier deliveries as recovered after a restart and does not redeliver them', () => {
     const a = started();
     a.deliver('b', broadcast(of('b', 1)));
     a.flush();
@@ -93,14 +93,14 @@ describe('a message', () => {
     expect(delivered([...a.deliver('b', broadcast(of('b', 1))), ...a.flush()])).toEqual([]);
   });
 
-  test('far beyond one that is missing is not taken: what is known of an origin stays small', () => {
+  test('ignores a message more than one window beyond a gap', () => {
     const a = started({ windowMax: 4 });
     expect(a.deliver('b', broadcast(of('b', 5)))).toEqual([]);
     a.deliver('b', broadcast(of('b', 4)));
     expect(delivered(a.flush())).toEqual(['b/4 4']);
   });
 
-  test('is sent again until it is acknowledged, ever more seldom', () => {
+  test('retransmits an unacknowledged message with exponential backoff', () => {
     const a = started({ retransmitMs: 100, syncEveryMs: 0 });
     a.propose(1, 'x');
     a.flush();
@@ -115,7 +115,7 @@ describe('a message', () => {
   });
 });
 
-test('what the full store has dropped on its way to a node leaves room in the window for the next', () => {
+test('frees the window slot of an in-flight message that the full store has dropped', () => {
   const a = started({ windowMax: 1, storeMax: 4, eager: true, retransmitMs: 100, syncEveryMs: 0 });
   for (let sequence = 1; sequence <= 4; sequence++) {
     a.deliver('b', broadcast(of('b', sequence)));
@@ -129,7 +129,7 @@ test('what the full store has dropped on its way to a node leaves room in the wi
   expect(kinds(a.deliver('c', has('b', 0)))).toContain('broadcast to c');
 });
 
-test('a message too far beyond what a node has is not sent to it: it would be in the way of what it can take', () => {
+test('does not send a message that is beyond the peer’s receive window', () => {
   const a = started({ windowMax: 2, pendingMax: 16, syncEveryMs: 0 });
   a.deliver('b', broadcast(of('b', 1)));
   a.flush();
@@ -145,7 +145,7 @@ test('a message too far beyond what a node has is not sent to it: it would be in
   ]);
 });
 
-test('a node whose answers find no way here keeps nobody busy for ever', () => {
+test('stops counting a peer towards the pending limit after it has not answered for a long time', () => {
   const a = started({ pendingMax: 1, retransmitMs: 100, syncEveryMs: 0 });
   a.propose(1, 'x');
   a.flush();
@@ -160,7 +160,7 @@ test('a node whose answers find no way here keeps nobody busy for ever', () => {
 });
 
 describe('lazy relaying', () => {
-  test('waits until the origin is suspected: then whoever has its messages gives them to those that lack them', () => {
+  test('relays an origin’s messages only after its link goes down', () => {
     const a = started();
     a.deliver('b', broadcast(of('b', 1)));
     expect(kinds(a.flush())).toEqual(['acknowledge to b']);
@@ -168,7 +168,7 @@ describe('lazy relaying', () => {
     expect(sent(effects)).toEqual([['c', { type: 'relay', messages: [of('b', 1)] }]]);
   });
 
-  test('goes by the failure detector below as well', () => {
+  test('relays an origin’s messages while the failure detector suspects it', () => {
     const a = started();
     a.deliver('b', broadcast(of('b', 1)));
     a.flush();
@@ -178,7 +178,7 @@ describe('lazy relaying', () => {
     expect(kinds(a.flush())).toEqual(['acknowledge to b']);
   });
 
-  test('relays at once what comes of an origin that is suspected already', () => {
+  test('immediately relays a message whose origin is already suspected', () => {
     const a = started();
     a.step({ type: 'peerDown', peer: 'b' });
     a.deliver('c', { type: 'relay', messages: [of('b', 1)] });
@@ -189,7 +189,7 @@ describe('lazy relaying', () => {
     expect(kinds(d.flush())).toEqual(['relay to d', 'acknowledge to c']);
   });
 
-  test('is for everything, at once, where it is eager', () => {
+  test('relays every message immediately in eager mode', () => {
     const a = started({ eager: true });
     a.deliver('b', broadcast(of('b', 1)));
     expect(kinds(a.flush())).toEqual(['relay to c', 'acknowledge to b']);
@@ -199,10 +199,10 @@ describe('lazy relaying', () => {
 describe('uniform delivery', () => {
   const five = ['a', 'b', 'c', 'd', 'e'];
 
-  test('waits for a majority that has the message on disk, and for its own word of it to be there', () => {
+  test('delivers only after a majority has the message and the delivery is recorded on disk', () => {
     const a = started({ uniform: true }, five);
     a.deliver('b', broadcast(of('b', 1)));
-    // Its origin and this node: two of five.
+    // Only the origin and this node have the message: two of five.
     expect(delivered(a.flush())).toEqual([]);
     const third = a.deliver('c', has('b', 1));
     expect(third.map(({ type }) => type)).toContain('persist');
@@ -210,7 +210,7 @@ describe('uniform delivery', () => {
     expect(delivered(a.flush())).toEqual(['b/1 1']);
   });
 
-  test('tells everybody what this node has, since everybody counts', () => {
+  test('acknowledges a message to all connected peers', () => {
     const a = started({ uniform: true }, five);
     a.deliver('b', broadcast(of('b', 1)));
     expect(kinds(a.flush())).toEqual(['b', 'c', 'd', 'e'].map((node) => `acknowledge to ${node}`));
@@ -219,7 +219,7 @@ describe('uniform delivery', () => {
     expect(kinds(a.flush())).toEqual(['b', 'c', 'e'].map((node) => `acknowledge to ${node}`));
   });
 
-  test('is marked once, though the marks of two messages go to disk one after the other', () => {
+  test('writes one delivered entry per message even while an earlier entry is still being written', () => {
     const a = started({ uniform: true }, five);
     a.deliver('b', broadcast(of('b', 1), of('b', 2)));
     a.flush();
@@ -231,7 +231,7 @@ describe('uniform delivery', () => {
     expect(effects.map(({ type }) => type)).not.toContain('persist');
   });
 
-  test('that was written down before a crash, and never said, is not said twice', () => {
+  test('does not redeliver a message whose delivery was persisted before a crash', () => {
     const a = started({ uniform: true });
     a.deliver('b', broadcast(of('b', 1)));
     a.flush();
@@ -246,7 +246,7 @@ describe('uniform delivery', () => {
     expect(delivered([...a.deliver('c', has('b', 1)), ...a.flush()])).toEqual([]);
   });
 
-  test('waits while the majority is lost, and comes about when it returns', () => {
+  test('delays delivery while no majority is reachable, and delivers once one is', () => {
     const a = started({ uniform: true }, five);
     for (const peer of ['c', 'd', 'e']) a.step({ type: 'peerDown', peer });
     a.propose(1, 'x');
@@ -260,7 +260,7 @@ describe('uniform delivery', () => {
     expect(delivered(a.flush())).toEqual(['a/1 x']);
   });
 
-  test('does not count a node without a vote', () => {
+  test('does not count a non-voter towards the majority', () => {
     const a = started({ uniform: true }, five);
     a.step({ type: 'peerUp', peer: 'guest' });
     a.deliver('b', broadcast(of('b', 1)));
@@ -271,7 +271,7 @@ describe('uniform delivery', () => {
 });
 
 describe('FIFO order', () => {
-  test('a message waits for those before it, in memory alone and unacknowledged', () => {
+  test('buffers an out-of-order message in memory without acknowledging it', () => {
     const a = started({ fifo: true });
     expect(sent(a.deliver('b', broadcast(of('b', 2))))).toEqual([['b', has('b', 0)]]);
     expect(delivered(a.flush())).toEqual([]);
@@ -279,7 +279,7 @@ describe('FIFO order', () => {
     expect(delivered(a.flush())).toEqual(['b/1 1', 'b/2 2']);
   });
 
-  test('of one origin says nothing of another', () => {
+  test('orders the messages of each origin independently', () => {
     const a = started({ fifo: true });
     a.deliver('b', broadcast(of('b', 2)));
     a.deliver('c', broadcast(of('c', 1)));
@@ -287,7 +287,7 @@ describe('FIFO order', () => {
   });
 });
 
-test('with 256 nodes that are all there, one more finds no room', () => {
+test('ignores a new peer or origin when 256 are already tracked and connected', () => {
   const a = started();
   const others = Array.from({ length: 254 }, (_, i) => `n${i}`);
   for (const other of others) a.step({ type: 'peerUp', peer: other });
@@ -297,12 +297,12 @@ test('with 256 nodes that are all there, one more finds no room', () => {
     a.deliver(other, broadcast(of(other, 1)));
     return delivered(a.flush()).length;
   });
-  // One place is its own.
+  // One entry of the origin table is the node's own.
   expect(came).toEqual([...Array.from({ length: 255 }, () => 1), 0]);
 });
 
-describe('when more tabs have come and gone than a node keeps at hand', () => {
-  /** Each says one thing and goes for good. */
+describe('after more nodes have joined and left than the tables can hold', () => {
+  /** Creates a node that 300 others have each connected to, sent one broadcast and left. */
   function visited(options: object = {}): Server {
     const a = started(options);
     for (let i = 0; i < 300; i++) {
@@ -316,7 +316,7 @@ describe('when more tabs have come and gone than a node keeps at hand', () => {
     return a;
   }
 
-  test('the next is heard, hears, and is relayed for when it is gone', () => {
+  test('still exchanges messages with a new node and relays for it after it leaves', () => {
     const a = visited({ windowMax: 1_024 });
     a.step({ type: 'peerUp', peer: 'late' });
     meet(a, 'late');
@@ -329,7 +329,7 @@ describe('when more tabs have come and gone than a node keeps at hand', () => {
     expect(Object.keys(a.state.origins).length).toBeLessThanOrEqual(256);
   });
 
-  test('room is made by as many as have to, who are away and of whom the store holds nothing; voters are kept', () => {
+  test('evicts only as many departed origins without stored messages as needed, and keeps voters', () => {
     const a = started();
     a.deliver('b', broadcast(of('b', 1)));
     a.flush();
@@ -347,7 +347,7 @@ describe('when more tabs have come and gone than a node keeps at hand', () => {
     expect(Object.values(gone).filter(({ messages }) => Object.keys(messages).length > 0)).toEqual([]);
   });
 
-  test('what the first ones said is acknowledged, and not delivered again, after a restart neither', () => {
+  test('acknowledges but does not redeliver messages from evicted origins, even after a restart', () => {
     const a = visited();
     for (const again of [() => undefined, () => a.restart('b', 'c')]) {
       again();
@@ -358,7 +358,7 @@ describe('when more tabs have come and gone than a node keeps at hand', () => {
     }
   });
 
-  test('the screen still counts what they said', () => {
+  test('still counts the deliveries from evicted origins', () => {
     expect(reliableServer.observe(visited().state).detail).toMatchObject({ delivered: 300, suspects: null });
   });
 });

@@ -34,7 +34,7 @@ import { deliveriesOf, recover } from './recovery.js';
 import { createState, isSuspected, known, type ReliableState } from './state.js';
 import { peerOf, record, type Step } from './step.js';
 
-/** Reliable broadcast, plain or uniform: one Process on each node that takes part in the run. */
+/** The reliable broadcast process, regular or uniform, which runs on every node of the run. */
 export const reliableServer: Process<ReliableState, ReliableMessage, ReliableOptions> = {
   create: createState,
   step,
@@ -75,12 +75,12 @@ function handle(step: Step, event: ProcessEvent<ReliableMessage>): void {
       if (event.timer === retransmitTimer) onRetransmitTimeout(step);
       return;
     default:
-      // There is no store, and after a sleep the timers do all that is due.
+      // This protocol has no replicated store, and its timers catch up after a pause.
       return;
   }
 }
 
-/** A new life begins with a new incarnation, and with what the disk says was delivered in earlier ones. */
+/** Starts a new incarnation and reports the deliveries recovered from disk. */
 function onStart(step: Step): void {
   const { state, effects } = step;
   state.incarnation += 1;
@@ -104,8 +104,9 @@ function onPropose(step: Step, request: RequestId, payload: Uint8Array): void {
 }
 
 /**
- * Own broadcasts that a node in reach has yet to acknowledge, or that are not delivered yet where deliveries are uniform. Nobody waits for a node
- * whose answers find no way here for long, as over a link that is cut one way: it goes on being sent what it lacks.
+ * Counts this node's broadcasts that a reachable peer has not acknowledged, or that are not yet durable (or
+ * delivered, with uniform delivery). A peer that has not answered for a long time, such as across a one-way
+ * link failure, is ignored here but still gets retransmissions.
  */
 function pendingOf(state: ReliableState): number {
   const { self, peers, options, lastSequence, origins } = state;
@@ -141,7 +142,10 @@ function onDeliver(step: Step, from: NodeId, message: ReliableMessage): void {
   }
 }
 
-/** A node that comes back may lack what it was sent, and is asked what it has; one that goes away is suspected. */
+/**
+ * Handles a link change. A peer that connects is asked for its digest, and one that disconnects is treated as
+ * suspected.
+ */
 function onLink(step: Step, node: NodeId, isUp: boolean): void {
   const peer = peerOf(step.state, node);
   if (peer === null) return;
@@ -166,7 +170,7 @@ function onSuspicion(step: Step, node: NodeId, isSuspect: boolean): void {
   }
 }
 
-/** Algorithm 3.2: relays the messages of a node that may have crashed to those that lack them. */
+/** Relays the messages of a suspected node to the peers that lack them (algorithm 3.2). */
 function onSuspected(step: Step, node: NodeId): void {
   const { state } = step;
   const messages = Object.keys(known(state.origins, node)?.messages ?? {}).length;
@@ -181,21 +185,22 @@ function onRetransmitTimeout(step: Step): void {
   const waits = isWaiting(state);
   for (const [node, peer] of Object.entries(state.peers)) {
     retransmit(step, node, peer);
-    // Messages that the store has dropped meanwhile leave room in the window, and no answer will say so.
+    // Dropping messages from the store frees window slots, and no acknowledgement will trigger a send for
+    // them.
     give(step, node, peer);
-    // Its digest was lost, or its acknowledgement of what is to be delivered.
+    // The peer's digest may have been lost, or an acknowledgement that a uniform delivery needs.
     const isAsked = !peer.isSynced || (waits && state.voters.includes(node));
     if (peer.isUp && isAsked) sendDigest(step, node, true);
     if (peer.isUp && waitsInVain(state, peer)) tellDropped(step, node, peer);
   }
 }
 
-/** For a majority: without `uniform` all that is on disk is delivered. */
+/** Returns whether any stored message is waiting for a majority. This happens only with uniform delivery. */
 function isWaiting({ origins }: ReliableState): boolean {
   return Object.values(origins).some((origin) => undelivered(origin).length > 0);
 }
 
-/** Runs while somebody who can be reached owes an answer. */
+/** Sets the retransmission timer if a connected peer has not answered or a uniform delivery is pending. */
 function setRetransmitTimer(step: Step): void {
   const { state } = step;
   if (state.isTimerSet) return;

@@ -10,8 +10,8 @@ const types = (effects: Effects): string[] => effects.map(({ type }) => type);
 const notes = (effects: Effects): unknown[] =>
   effects.flatMap((effect) => (effect.type === 'note' ? [[effect.code, effect.data]] : []));
 
-describe('a user', () => {
-  test('may broadcast as much as the options say, and ask nothing else of a server', () => {
+describe('user requests', () => {
+  test('accepts payloads up to the size limit and refuses reads', () => {
     const a = started({ payloadBytesMax: 256 });
     expect(a.propose(1, 'x'.repeat(257))).toEqual([{ type: 'refuse', request: 1, error: 'too-large' }]);
     expect(types(a.propose(2, 'x'.repeat(256)))).toEqual(['persist']);
@@ -20,7 +20,7 @@ describe('a user', () => {
     ]);
   });
 
-  test('is told `busy` while too much is on its way to disk, or waits for its majority', () => {
+  test('refuses with `busy` while too many broadcasts wait for the disk or for a majority', () => {
     const alone = solo({ pendingMax: 2 });
     alone.start();
     for (const request of [1, 2]) expect(types(alone.propose(request, 'x'))).toEqual(['persist']);
@@ -41,14 +41,14 @@ describe('a user', () => {
   });
 });
 
-test('a first life has nothing to tell of earlier ones, and looks for the voters', () => {
+test('connects to the voters and reports no recovered deliveries on first start', () => {
   const effects = solo().start();
   expect(types(effects)).not.toContain('indicate');
   for (const peer of ['b', 'c']) expect(effects).toContainEqual({ type: 'connect', peer });
 });
 
-describe('a suspicion', () => {
-  test('is noted once with what is relayed for it, by whichever way it came', () => {
+describe('suspicion', () => {
+  test('emits one relay note for a suspected origin, even if its link also goes down', () => {
     const a = started();
     a.deliver('b', broadcast(of('b', 1), of('b', 2)));
     a.flush();
@@ -62,11 +62,11 @@ describe('a suspicion', () => {
   });
 });
 
-describe('the timer for what is owed', () => {
+describe('the retransmission timer', () => {
   const isSet = (effects: Effects): boolean =>
     effects.some((effect) => effect.type === 'setTimer' && effect.timer === 'retransmit');
 
-  test('runs until all have said what they have, and acknowledged what they were sent', () => {
+  test('runs until every connected peer has sent its digest and acknowledged all messages', () => {
     const a = solo({ retransmitMs: 100, syncEveryMs: 0 });
     expect(isSet(a.start())).toBe(false);
     expect(a.step({ type: 'peerUp', peer: 'b' })).toContainEqual({
@@ -86,11 +86,11 @@ describe('the timer for what is owed', () => {
     expect(isSet(a.fire('retransmit', 100))).toBe(false);
   });
 
-  test('runs while a uniform delivery is waited for, and asks those that have a vote', () => {
+  test('runs while a uniform delivery is pending, and requests digests only from voters', () => {
     const a = solo({ uniform: true, retransmitMs: 100, syncEveryMs: 0 }, five);
     a.start('b', 'guest');
     for (const peer of ['b', 'guest']) a.deliver(peer, { type: 'digest', holdings: [], asks: false });
-    // Of another origin nothing is waited for.
+    // Origin b has no pending deliveries.
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 0, ahead: [] }] });
     a.propose(1, 'x');
     a.flush();
@@ -107,7 +107,7 @@ describe('the timer for what is owed', () => {
     expect(a.fire('retransmit', 100)).toEqual([]);
   });
 
-  test('runs while somebody waits for what its origin has dropped, and says so again', () => {
+  test('runs while a peer lacks dropped messages, and repeats the dropped notification', () => {
     const a = started({ storeMax: 4, pendingMax: 16, retransmitMs: 100, syncEveryMs: 0 });
     a.step({ type: 'peerDown', peer: 'c' });
     for (let i = 1; i <= 5; i++) {
@@ -127,7 +127,7 @@ describe('the timer for what is owed', () => {
   });
 });
 
-test('who is named like a property of every object is a node like any other', () => {
+test('handles node ids such as constructor that are also Object properties', () => {
   const a = started();
   a.step({ type: 'peerUp', peer: 'constructor' });
   expect(kinds(a.deliver('constructor', { type: 'digest', holdings: [], asks: true }))).toEqual([

@@ -4,56 +4,76 @@ import type { Message } from './messages.js';
 import type { ReliableOptions } from './options.js';
 
 /**
- * One entry of the log on disk. A `message` is held from then on, and delivered too unless deliveries are uniform: then a
- * `delivered` says so. `missed`: these are given up, since nobody has them any more.
+ * One entry of the log on disk:
+ * - `message` stores a broadcast, and also counts as its delivery unless delivery is uniform.
+ * - `delivered` records a uniform delivery.
+ * - `missed` abandons a range of messages that no node has any more.
  */
 export type Entry =
   | { readonly kind: 'message'; readonly message: Message }
   | { readonly kind: 'delivered'; readonly origin: NodeId; readonly sequence: number }
   | { readonly kind: 'missed'; readonly origin: NodeId; readonly first: number; readonly last: number };
 
-/** What entries of the log say of one origin's broadcasts, by their sequence numbers, which go on across its restarts. */
+/**
+ * A summary of the log entries for one origin, by sequence number. An origin's sequence numbers continue
+ * across its restarts.
+ */
 export type Logged = {
-  /** On this node's disk, or given up. */
+  /** The sequence numbers that this node has persisted or abandoned. */
   readonly have: Received;
   readonly delivered: Received;
-  /** How many were given up. */
+  /** The number of abandoned messages. */
   missed: number;
 };
 
 export type Origin = Logged & {
-  /** Of all this, what entries said that have been dropped from the log. */
+  /** The part of this summary that comes from entries already dropped from the log. */
   readonly dropped: Logged;
-  /** Those that the store holds, on disk or on their way there. */
+  /** The stored messages, including those still being written to disk. */
   readonly messages: { [sequence: number]: Message };
-  /** On their way to disk, as messages or as missed; as delivered. */
+  /**
+   * The sequence numbers whose `message` or `missed` entry is being written. `marking` is the same for
+   * `delivered` entries.
+   */
   writing: number[];
   marking: number[];
-  /** FIFO: those that came before their turn; in memory alone, and not acknowledged. */
+  /**
+   * With FIFO order, the messages that arrived out of order. They are kept only in memory and are not
+   * acknowledged.
+   */
   readonly early: { [sequence: number]: Message };
 };
 
-/** What is known of another node. Whatever it has said to have is on its disk, and stays there when it restarts. */
+/**
+ * This node's knowledge of one peer. Messages that the peer has acknowledged are on its disk and survive its
+ * restarts.
+ */
 export type Peer = {
   isUp: boolean;
-  /** It has told all that it has since the link came up. */
+  /** True once the peer has sent a digest since the link came up. */
   isSynced: boolean;
   readonly has: { [origin: NodeId]: Received };
-  /** Of what this node lacks, which it said last that it can't give. */
+  /** The messages that this node lacks and that the peer last reported it cannot supply. */
   readonly dropped: { [origin: NodeId]: Received };
-  /** Entries of the log up to here have been looked at whether it needs them. */
+  /** The log index up to which entries have been considered for sending to this peer. */
   cursor: Index;
-  /** Some of those lie beyond what it would take now: they are looked at again once it has more. */
+  /**
+   * True if entries were skipped because they were beyond the peer's window. They are reconsidered after its
+   * next acknowledgement.
+   */
   hasSkipped: boolean;
-  /** Up to here it is given whatever it lacks, whoever else may be responsible. */
+  /**
+   * The log index up to which this node sends the peer any missing message, regardless of which node is
+   * responsible.
+   */
   serveUpTo: Index;
-  /** Sent and not acknowledged: entries of the log, each with when it was last sent. */
+  /** The log entries that were sent but not acknowledged, each with the time it was last sent. */
   unacknowledged: { readonly index: Index; sentAtMs: number }[];
-  /** How often in a row something was sent again without an answer. */
+  /** The number of consecutive retransmissions without an answer. */
   tries: number;
-  /** It is not asked before for what another has dropped. */
+  /** The earliest time at which this peer may be asked again for messages that another node dropped. */
   askedFromMs: number;
-  /** Origins of which it is to be told what this node has. */
+  /** The origins for which this peer is due an acknowledgement. */
   readonly owed: { [origin: NodeId]: true };
 };
 
@@ -63,32 +83,35 @@ export type ReliableState = {
   readonly options: ReliableOptions;
   incarnation: number;
   lastSequence: number;
-  /** The log on disk, and what is on its way there; the first entry's index is `offset` + 1. */
+  /** The log, including entries still being written. The first entry has index `offset` + 1. */
   readonly entries: Entry[];
   offset: Index;
   durableIndex: Index;
-  /** Of all payloads that the store holds. */
+  /** The total size of the stored payloads. */
   bytes: number;
   lastWrite: WriteId;
-  /** The last entry of each write under way. */
+  /** The writes in progress, each with the index of its last entry. */
   readonly writes: { readonly write: WriteId; readonly lastIndex: Index }[];
-  /** Of own broadcasts that are on their way to disk; by rising index. */
+  /** The user requests whose broadcasts are being written to disk, in log order. */
   readonly requests: { readonly request: RequestId; readonly index: Index }[];
   readonly origins: { [node: NodeId]: Origin };
-  /** Origins that have made room for others, the first one first. */
+  /** The origins that were evicted to make space for others, oldest first. */
   readonly gone: { [node: NodeId]: Origin };
   readonly peers: { [node: NodeId]: Peer };
-  /** By the failure detector below, which names no more than it has members. */
+  /** The nodes that the failure detector suspects. The detector's member limit bounds this set. */
   readonly suspected: { [node: NodeId]: true };
-  /** The end of the log at the last round of digests, and at the one before. */
+  /**
+   * The durable end of the log at the last anti-entropy round. `settledIndex` is the same for the round
+   * before.
+   */
   roundIndex: Index;
   settledIndex: Index;
   isTimerSet: boolean;
-  /** When a link or a suspicion last came or went. */
+  /** The time of the last change to any link or suspicion. */
   changedAtMs: number;
 };
 
-/** The voters are those whom it knows from the start; others are known once there is a link to them. */
+/** Creates the initial state, in which only the voters are known. Other nodes are added when they connect. */
 export function createState({ self, voters, options }: ProcessInit<ReliableOptions>): ReliableState {
   const peers: { [node: NodeId]: Peer } = {};
   for (const node of voters) if (node !== self) peers[node] = createPeer();
@@ -147,12 +170,12 @@ function createLogged(): Logged {
   return { have: createReceived(), delivered: createReceived(), missed: 0 };
 }
 
-/** A record's value under a name that another node has chosen; undefined for none. */
+/** Returns a record's own property, or undefined. It is safe for untrusted keys such as `constructor`. */
 export function known<Value>(record: { readonly [name: string]: Value }, name: string): Value | undefined {
   return Object.hasOwn(record, name) ? record[name] : undefined;
 }
 
-/** Whether a node may have crashed: there is no link to it, or the detector suspects it. */
+/** Returns whether a node may have crashed: it is disconnected, or the failure detector suspects it. */
 export function isSuspected({ self, peers, suspected }: ReliableState, node: NodeId): boolean {
   if (node === self) return false;
   return known(peers, node)?.isUp !== true || Object.hasOwn(suspected, node);

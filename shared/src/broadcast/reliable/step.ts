@@ -17,7 +17,7 @@ export function send(step: Step, to: NodeId, message: ReliableMessage): void {
   step.effects.push({ type: 'send', to, message });
 }
 
-/** Adds to this step's write. */
+/** Adds an operation to this step's disk write. */
 export function record(step: Step, op: DiskOp): void {
   const { state } = step;
   if (step.ops === null) {
@@ -29,14 +29,14 @@ export function record(step: Step, op: DiskOp): void {
   step.ops.push(op);
 }
 
-/** Appends to the log, in memory at once and on disk with this step's write. */
+/** Appends an entry to the in-memory log and to this step's disk write. Returns its index. */
 export function append(step: Step, entry: Entry): Index {
   const { state } = step;
   state.entries.push(entry);
   const index = lastIndex(state);
   record(step, { kind: 'append', index, value: entry });
   const write = state.writes.at(-1);
-  assert(write !== undefined, 'a step that appends has a write');
+  assert(write !== undefined, 'a step that appends must have a write');
   state.writes[state.writes.length - 1] = { write: write.write, lastIndex: index };
   return index;
 }
@@ -47,11 +47,14 @@ export function lastIndex({ offset, entries }: ReliableState): Index {
 
 export function entryAt({ offset, entries }: ReliableState, index: Index): Entry {
   const entry = entries[index - offset - 1];
-  assert(entry !== undefined, 'an entry is looked up that the log holds');
+  assert(entry !== undefined, 'the index is not in the log');
   return entry;
 }
 
-/** The record of an origin; null for a new one when there are too many, and none of them can make room. */
+/**
+ * Returns the state for an origin, creating it if necessary. Returns null if the origin table is full and no
+ * origin can be evicted.
+ */
 export function originOf(state: ReliableState, node: NodeId): Origin | null {
   const { origins, gone } = state;
   const origin = known(origins, node);
@@ -64,7 +67,10 @@ export function originOf(state: ReliableState, node: NodeId): Origin | null {
   return created;
 }
 
-/** Puts origins aside until there is room for one more: those without a link of which the store holds nothing. */
+/**
+ * Evicts origins until there is space for one more. Only suspected origins with no stored messages are
+ * evicted.
+ */
 export function makeRoom(state: ReliableState): void {
   const { origins, gone } = state;
   let beyond = Object.keys(origins).length + 1 - nodesMax;
@@ -88,7 +94,10 @@ export function isEmpty(record: object): boolean {
   return true;
 }
 
-/** The record of another node; null for a new one when there are too many, and all of them have a link. */
+/**
+ * Returns the state for a peer, creating it if necessary. Returns null if the peer table is full and no
+ * disconnected non-voter can be evicted.
+ */
 export function peerOf({ peers, voters }: ReliableState, node: NodeId): Peer | null {
   const peer = known(peers, node);
   if (peer !== undefined) return peer;

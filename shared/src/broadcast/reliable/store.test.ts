@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { broadcast, has, of, type Server, started } from './testing/index.js';
 
-/** The log's length after each of so many broadcasts, all of them acknowledged by all. */
+/** Makes `broadcasts` fully acknowledged broadcasts, and returns the length of the log after each. */
 function lengths(a: Server, broadcasts: number, bytes = 1): number[] {
   return Array.from({ length: broadcasts }, (_, i) => {
     a.propose(i, 'x'.repeat(bytes));
@@ -12,15 +12,15 @@ function lengths(a: Server, broadcasts: number, bytes = 1): number[] {
   });
 }
 
-describe('a store that is full', () => {
-  test('is emptied down to three quarters: by entries, or by bytes', () => {
+describe('a full store', () => {
+  test('is compacted to three quarters of its entry or byte limit', () => {
     expect(lengths(started({ storeMax: 8 }), 12)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 6, 7, 8, 6]);
     const small = started({ storeBytesMax: 1_024, payloadBytesMax: 256 });
     expect(lengths(small, 8, 256)).toEqual([1, 2, 3, 4, 3, 4, 3, 4]);
     expect(small.state.bytes).toBe(1_024);
   });
 
-  test('keeps what is not delivered, and what comes after it', () => {
+  test('keeps an undelivered message and all entries after it', () => {
     const a = started({ storeMax: 4, uniform: true }, ['a', 'b', 'c', 'd', 'e']);
     for (let sequence = 1; sequence <= 6; sequence++) {
       a.deliver('b', broadcast(of('b', sequence)));
@@ -29,18 +29,18 @@ describe('a store that is full', () => {
     expect(a.state.entries).toHaveLength(6);
     a.deliver('c', has('b', 6));
     a.flush();
-    // Six messages and six marks that they are delivered.
+    // The log had six messages and six delivered entries.
     expect([a.state.offset, a.state.entries.length]).toEqual([9, 3]);
   });
 });
 
 test.each([{}, { uniform: true }, { fifo: true }, { uniform: true, fifo: true }])(
-  'after a restart a server knows what it knew: %j',
+  'restores the same state after a restart with options %j',
   (options) => {
     const a = started({ ...options, storeMax: 6, pendingMax: 64 });
     for (let sequence = 1; sequence <= 9; sequence++) {
       a.propose(sequence, `${sequence}`);
-      // One of each three comes late.
+      // One in every three messages is delayed.
       a.deliver('b', broadcast(of('b', sequence % 3 === 2 ? sequence + 1 : sequence)));
       a.flush();
       for (const peer of ['b', 'c']) a.deliver(peer, has('a', sequence));

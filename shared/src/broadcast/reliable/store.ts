@@ -5,12 +5,15 @@ import { type Entry, known, type Logged, type Origin, type ReliableState } from 
 import { append, entryAt, isEmpty, record, type Step } from './step.js';
 
 export const droppedKey = 'dropped';
-/** A full store is emptied down to this share in one go, since each time costs a write of what is known of all origins. */
+/**
+ * Fraction of its capacity to which a full store is compacted. Compacting in bulk matters, because each
+ * compaction rewrites the summary of all origins.
+ */
 const keptShare = 3 / 4;
-/** A store with messages of so many origins is full, too: there would be no room for new ones. */
+/** The store also counts as full with messages from this many origins, which leaves space for new origins. */
 const originsMax = (nodesMax * 3) / 4;
 
-/** Puts a message on its way to disk. Answers with its place in the log. */
+/** Stores a message and starts writing it to disk. Returns its log index. */
 export function hold(step: Step, origin: Origin, message: Message): Index {
   origin.messages[message.sequence] = message;
   origin.writing.push(message.sequence);
@@ -19,8 +22,8 @@ export function hold(step: Step, origin: Origin, message: Message): Index {
 }
 
 /**
- * Drops the oldest entries of a store that is too full, up to the first that is not delivered. How many of those there are is bounded
- * by each origin's window.
+ * Drops the oldest entries from a full store, stopping at the first undelivered message. Each origin's window
+ * bounds the number of those.
  */
 export function dropBeyond(step: Step): void {
   const { state } = step;
@@ -30,7 +33,7 @@ export function dropBeyond(step: Step): void {
     const index = state.offset + 1;
     if (index > state.durableIndex || !mayBeDropped(state, entryAt(state, index))) break;
     const entry = state.entries.shift();
-    assert(entry !== undefined, 'what is dropped was there');
+    assert(entry !== undefined, 'the log must not be empty');
     state.offset = index;
     drop(state, entry);
   }
@@ -44,7 +47,10 @@ function isFuller({ options, entries, bytes, origins }: ReliableState, share: nu
   return Object.values(origins).filter(({ messages }) => !isEmpty(messages)).length > originsMax * share;
 }
 
-/** What entries say of an origin: its messages are had, and, where that goes without saying, delivered. */
+/**
+ * Updates an origin's summary with one log entry. Without uniform delivery, a stored message also counts as
+ * delivered.
+ */
 export function learn(entry: Entry, isUniform: boolean, logged: Logged): void {
   const { have, delivered } = logged;
   switch (entry.kind) {
@@ -81,7 +87,7 @@ function mayBeDropped(state: ReliableState, entry: Entry): boolean {
 function drop(state: ReliableState, entry: Entry): void {
   const name = nameOf(entry);
   const origin = known(state.origins, name) ?? known(state.gone, name);
-  // So many others have gone since that this one is forgotten.
+  // The origin has been evicted even from the retired origins.
   if (origin === undefined) return;
   learn(entry, state.options.uniform, origin.dropped);
   if (entry.kind !== 'message') return;
@@ -100,7 +106,7 @@ function droppedOf({ origins, gone }: ReliableState): unknown {
     }));
 }
 
-/** Whether the log still has the entry that was at this place. */
+/** Returns whether the entry at this index has not been dropped from the log. */
 export function isInStore({ offset }: ReliableState, index: Index): boolean {
   return index > offset;
 }

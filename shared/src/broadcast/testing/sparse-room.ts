@@ -23,7 +23,10 @@ const linkMs = 50;
 const messageMs = 2;
 const flushMs = 1;
 
-/** Servers in a room that is too large to link everybody to everybody: two have a link while one of them asks for it. */
+/**
+ * Simulates a room that is too large for a full mesh. Two nodes have a link only while at least one of them
+ * requests it.
+ */
 export class SparseRoom<State, Message> {
   readonly #process: Process<State, Message, unknown>;
   readonly #members = new Map<NodeId, Member<State>>();
@@ -48,7 +51,7 @@ export class SparseRoom<State, Message> {
     return this.#links.size;
   }
 
-  /** What this node has delivered, in order. */
+  /** Returns the payloads that the node has delivered, in order. */
   heard(node: NodeId): readonly string[] {
     return this.#member(node).heard;
   }
@@ -69,7 +72,7 @@ export class SparseRoom<State, Message> {
 
   #member(node: NodeId): Member<State> {
     const member = this.#members.get(node);
-    if (member === undefined) throw new RangeError(`there is no ${node}`);
+    if (member === undefined) throw new RangeError(`unknown node ${node}`);
     return member;
   }
 

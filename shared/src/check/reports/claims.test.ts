@@ -5,11 +5,11 @@ const claim = (...nodes: string[]) => ({
   nodes,
   event: { node: nodes[0] ?? '', life: 1, seq: 1, wallMs: 1 },
 });
-/** Claims that are held of what is contested. */
+/** Counts the stored claims about contested subjects. */
 const disputed = (claims: Claims): number =>
   claims.contested().reduce((sum, { sides }) => sum + sides.flatMap((side) => side.claims).length, 0);
 
-test('what is contested takes of the same room as all else, and however much is said of it, the rest finds some', () => {
+test('contested subjects share the total capacity but never take more than half of it', () => {
   const claims = new Claims();
   for (let subject = 0; subject < contestedMax; subject++)
     for (let i = 0; i < 2 * subjectClaimsMax; i++)
@@ -20,7 +20,7 @@ test('what is contested takes of the same room as all else, and however much is 
   expect(disputed(claims) + others).toBe(claimsMax);
 });
 
-test('what was found contested stays so when all that was said with it is forgotten, and is added to', () => {
+test('a contested subject survives eviction and keeps accepting claims', () => {
   const claims = new Claims();
   claims.add('index 1', 'x', claim('a'));
   claims.add('index 1', 'y', claim('b'));
@@ -36,7 +36,7 @@ test('what was found contested stays so when all that was said with it is forgot
   ]);
 });
 
-test('who says a third thing leaves room for what others say', () => {
+test('stores at most two values per node for a subject, leaving capacity for other nodes', () => {
   const claims = new Claims();
   for (let i = 0; i < 2 * subjectClaimsMax; i++) claims.add('index 1', `${i}`, claim('a'));
   claims.add('index 1', 'x', claim('b'));

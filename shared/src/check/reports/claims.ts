@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/index.js';
 
-/** Names one trace event: `seq` is unique in a life of a node. */
+/** Identifies one trace event. `seq` is unique within an incarnation of a node. */
 export type EventRef = {
   readonly node: NodeId;
   readonly life: number;
@@ -8,44 +8,53 @@ export type EventRef = {
   readonly wallMs: number;
 };
 
-/** What somebody said of a subject. It stands and falls with all of `nodes`: who told it, and whom it is about. */
+/**
+ * One node's statement about a subject. It is discounted if any of `nodes`, the reporter and the node it
+ * concerns, is Byzantine.
+ */
 export type Claim = { readonly nodes: readonly NodeId[]; readonly event: EventRef };
 
-/** What was said of one subject: an index, a reign, a broadcast. `side`: the claims that say the same. */
+/** The claims that give the same value for one subject, such as a log index, an epoch or a broadcast. */
 export type Side = { readonly value: string; readonly claims: readonly Claim[] };
 
-/** Claims that are kept of one rule, some tens of megabytes for all of a protocol's; beyond, the oldest subjects are forgotten. */
+/**
+ * Maximum number of claims stored per invariant, which amounts to tens of megabytes per protocol. Beyond it,
+ * the oldest subjects are evicted.
+ */
 export const claimsMax = 32_768;
-/** Subjects of which different things were said, which are not forgotten with the others. */
+/** Maximum number of subjects with conflicting claims that are exempt from eviction. */
 export const contestedMax = 256;
-/** Claims that are kept of one subject: far more than voters make, and so few that contested ones take half of the room at most. */
+/**
+ * Maximum number of claims stored per subject. It far exceeds the number of voters, and limits contested
+ * subjects to half of the capacity.
+ */
 export const subjectClaimsMax = claimsMax / 2 / contestedMax;
 
 type Sides = Map<string, Claim[]>;
 
-/** What was said of the subjects of one rule, of each of which only one thing can be true. */
+/** Stores the claims for one invariant and detects subjects with conflicting values. */
 export class Claims {
-  /** The oldest first. Those that are contested stand beside them, not among them. */
+  /** Uncontested subjects, oldest first. Contested subjects are moved to `#contested`. */
   readonly #subjects = new Map<string, Sides>();
-  /** One for all the time: a new one would have to pass by the places of all that were deleted. */
+  /** A single long-lived iterator, because a new one would have to skip the slots of all deleted entries. */
   readonly #oldestFirst = this.#subjects.entries();
   readonly #contested = new Map<string, Sides>();
-  /** Claims of both. */
+  /** Number of claims in both maps. */
   #kept = 0;
   #told = 0;
   #forgotten = 0;
 
-  /** Reports that were judged. */
+  /** Number of reports checked. */
   get told(): number {
     return this.#told;
   }
 
-  /** Subjects that were forgotten: what is said of them from now on is held against nothing. */
+  /** Number of evicted subjects. Later claims about them cannot be compared with the earlier ones. */
   get forgotten(): number {
     return this.#forgotten;
   }
 
-  /** A report was judged, of which there is nothing to keep. */
+  /** Counts a checked report that has no claim to store. */
   count(): void {
     this.#told += 1;
   }
@@ -60,7 +69,7 @@ export class Claims {
     this.#shorten();
   }
 
-  /** Subjects of which different things were said, in the order in which that was found out. */
+  /** Returns the subjects with conflicting claims, in the order in which the conflicts were detected. */
   contested(): readonly { readonly subject: string; readonly sides: readonly Side[] }[] {
     return [...this.#contested].map(([subject, sides]) => ({
       subject,
@@ -89,7 +98,10 @@ export class Claims {
   }
 }
 
-/** The same nodes say the same once, and two different things at most: these contradict each other already, and a third adds nothing. */
+/**
+ * Returns whether a claim is worth storing. The same nodes get each value stored once, and at most two
+ * values, which already prove a conflict.
+ */
 function isNews(sides: Sides, value: string, claim: Claim): boolean {
   if (countOf(sides) >= subjectClaimsMax) return false;
   const nodes = claim.nodes.join();

@@ -3,7 +3,10 @@ import { raft } from '../../consensus/raft/index.js';
 import type { TraceBody, TraceEvent } from '../../trace/index.js';
 import { ReportJudge, type RuleVerdict } from './judge.js';
 
-/** Reports of nodes whose wall clocks are off by these ms, heard 20 ms after they were made. */
+/**
+ * Creates a checker for nodes whose wall clocks are offset by these milliseconds. Each report arrives after
+ * 20 ms.
+ */
 function lab(offsets: { readonly [node: string]: number }) {
   const judge = new ReportJudge(raft.rules.ofReports?.(raft.parseOptions({ leaseReads: true })) ?? []);
   const reports = new Map<string, number>();
@@ -27,7 +30,7 @@ const read = (index: number): TraceBody => ({
   proves: true,
 });
 
-it('a read that misses what another node had applied well before it is stale, whatever their wall clocks show', () => {
+it('a read that misses an entry applied elsewhere well before it is stale, regardless of clock offsets', () => {
   const { tell, verdict } = lab({ a: 3_600_000, b: -50_000 });
   tell('a', 1_000, applied(5));
   tell('b', 1_010, applied(5));
@@ -41,10 +44,10 @@ it('a read that misses what another node had applied well before it is stale, wh
     ['5', ['a']],
     ['6', ['b']],
   ]);
-  expect(verdict('b')?.verdict).toBe('untold');
+  expect(verdict('b')?.verdict).toBe('unchecked');
 });
 
-it('a machine whose clock stood still while it slept accuses nobody', () => {
+it('a clock that stopped during sleep does not cause a false violation', () => {
   const offsets: { [node: string]: number } = {};
   const { tell, verdict } = lab(offsets);
   tell('a', 1_000, applied(5));
@@ -56,7 +59,7 @@ it('a machine whose clock stood still while it slept accuses nobody', () => {
   expect(verdict()?.verdict).toBe('holds');
 });
 
-it('one stale read among many is found, whoever looks when', () => {
+it('finds one stale read among many fresh ones', () => {
   const { tell, verdict } = lab({});
   tell('b', 1_000, applied(6));
   tell('a', 3_000, read(5));
@@ -64,7 +67,7 @@ it('one stale read among many is found, whoever looks when', () => {
   expect(verdict()).toMatchObject({ verdict: 'broken', count: 1 });
 });
 
-it('nothing is said of two moments that lie closer together than clocks can be compared', () => {
+it('does not report a read that is within the clock margin of the newer write', () => {
   const { tell, verdict } = lab({});
   tell('a', 1_000, applied(5));
   tell('b', 2_000, applied(6));
@@ -72,7 +75,7 @@ it('nothing is said of two moments that lie closer together than clocks can be c
   expect(verdict()?.verdict).toBe('holds');
 });
 
-it('there is no such rule without leases', () => {
+it('the fresh-reads invariant is absent when leases are off', () => {
   const rules = raft.rules.ofReports?.(raft.parseOptions({})) ?? [];
   expect(rules.map(({ name }) => name)).not.toContain('fresh-reads');
 });

@@ -3,7 +3,10 @@ import type { TraceEvent } from '../../trace/index.js';
 import type { EventRef } from './claims.js';
 import type { RuleVerdict } from './judge.js';
 
-/** So much earlier than a read another node must have told of more: machines' clocks are compared by when their reports arrive. */
+/**
+ * A read is stale only if another node reported a higher index at least this much earlier. The margin is
+ * needed because clocks are compared by the arrival times of reports.
+ */
 const marginMs = 500;
 const readsMax = 64;
 const decidedMax = 4_096;
@@ -12,27 +15,34 @@ const breaksShown = 4;
 
 type Told = {
   readonly index: number;
-  readonly event: EventRef /** By this page's wall clock. */;
+  readonly event: EventRef /** Time on this page's wall clock. */;
   readonly atMs: number;
 };
 type Read = Told & { readonly client: NodeId };
 
-/** Reads that a leader answered alone, by a lease, held against how far others had applied the log by then. */
+/**
+ * Detects stale lease reads by comparing each read's index with how far other nodes had applied the log by
+ * then.
+ */
 export class FreshReads {
   /**
-   * What takes a machine's wall clock to that of this page: the least delay ever seen is taken for none. A clock that has stood still since,
-   * as in a sleep, makes a read seem earlier than it was, and so accuses nobody.
+   * Offset from each node's wall clock to this page's, estimated by treating the smallest observed delay as
+   * zero. If a clock has since stopped, as during sleep, reads appear earlier than they were, which cannot
+   * cause a false violation.
    */
   readonly #offsets = new Map<NodeId, number>();
-  /** Each new highest index, who told it first, and when that was heard: it cannot have happened later. */
+  /**
+   * Each new highest applied index, with its first report and the time of receipt, which is an upper bound on
+   * when it was applied.
+   */
   #decided: Told[] = [];
-  /** Those that may still turn out to be stale: others' reports come later. */
+  /** Reads that may still turn out to be stale when other nodes' reports arrive. */
   #open: Read[] = [];
   readonly #stale: { readonly read: Read; readonly decided: Told }[] = [];
   #count = 0;
   #told = 0;
 
-  /** A report that arrived at `heardMs` of this page's wall clock. */
+  /** Processes a report that arrived at `receivedMs` on this page's wall clock. */
   take({ note }: { readonly note: string }, event: TraceEvent, heardMs: number): void {
     const { node, life, seq, wallMs } = event;
     const offset = Math.min(heardMs - wallMs, this.#offsets.get(node) ?? Number.POSITIVE_INFINITY);
@@ -70,7 +80,7 @@ export class FreshReads {
       rule: rule.name,
       sentence: rule.sentence,
       kind: rule.kind,
-      verdict: found.length > 0 ? 'broken' : this.#told === 0 ? 'untold' : 'holds',
+      verdict: found.length > 0 ? 'broken' : this.#told === 0 ? 'unchecked' : 'holds',
       told: this.#told,
       forgotten: 0,
       count: found.length < this.#stale.length ? found.length : this.#count,

@@ -8,7 +8,7 @@ import { ReportJudge, type RuleVerdict } from './judge.js';
 
 const nobody: ReadonlySet<string> = new Set();
 
-/** A judge, and hands of nodes that report to it, each with numbers of its own. */
+/** Creates a checker and a function that emits reports to it, numbered per node and incarnation. */
 function lab(protocol: string, options: unknown = {}) {
   const found = findProtocol(protocol);
   const judge = new ReportJudge(found?.rules.ofReports?.(found.parseOptions(options)) ?? []);
@@ -22,7 +22,7 @@ function lab(protocol: string, options: unknown = {}) {
   };
   const rule = (name: string, liars = nobody): RuleVerdict => {
     const found = judge.verdict(liars).rules.find((each) => each.rule === name);
-    if (found === undefined) throw new Error(`there is no ${name}`);
+    if (found === undefined) throw new Error(`Unknown invariant ${name}.`);
     return found;
   };
   return { judge, tell, rule };
@@ -52,16 +52,16 @@ const delivery = (sequence: number, digest = 'd', isRecovered = false): TraceBod
   isRecovered,
 });
 
-test('what nobody has told of can not be said yet; what has come and fits holds', () => {
+test('an invariant is unchecked until a relevant report arrives, and then holds', () => {
   const { tell, rule } = lab('raft');
-  expect(rule('election-safety').verdict).toBe('untold');
+  expect(rule('election-safety').verdict).toBe('unchecked');
   tell('a', role('leader', 1));
   expect(rule('election-safety').verdict).toBe('holds');
-  expect(rule('state-machine-safety').verdict).toBe('untold');
+  expect(rule('state-machine-safety').verdict).toBe('unchecked');
 });
 
 describe('Raft', () => {
-  test('two leaders of a term break election safety, unless one of them lies', () => {
+  test('two leaders in one term violate election safety, unless one of them is Byzantine', () => {
     const { tell, rule } = lab('raft');
     tell('a', role('leader', 3));
     tell('b', role('leader', 3));
@@ -74,15 +74,15 @@ describe('Raft', () => {
     ]);
   });
 
-  test('a leader that is told of another one needs the word of both', () => {
+  test("a leader's report of a second leader counts only if both nodes are trusted", () => {
     const { tell, rule } = lab('raft');
     tell('a', role('leader', 3));
     tell('a', { type: 'note', code: 'second-leader', data: { from: 'b', term: 3 }, proves: true });
     expect(rule('election-safety').unless).toEqual(['a', 'b']);
-    expect(rule('election-safety', new Set(['b'])).verdict).toBe('untold');
+    expect(rule('election-safety', new Set(['b'])).verdict).toBe('unchecked');
   });
 
-  test('two votes in a term are the word of one, and in another life may be of a vote that was lost', () => {
+  test('two votes in one term violate the invariant within an incarnation, but not across a restart', () => {
     const { tell, rule } = lab('raft');
     tell('a', vote('b', 1));
     tell('a', vote('c', 1), 2);
@@ -91,7 +91,7 @@ describe('Raft', () => {
     expect(rule('one-vote-a-term')).toMatchObject({ verdict: 'broken', unless: ['a'] });
   });
 
-  test('equal indexes have equal digests, those of earlier pieces as well', () => {
+  test('different digests at one index violate state machine safety, including earlier indexes in a report', () => {
     const { tell, rule } = lab('raft');
     tell('a', {
       type: 'applied',
@@ -109,7 +109,7 @@ describe('Raft', () => {
     expect(rule('state-machine-safety')).toMatchObject({ verdict: 'broken', unless: ['a', 'c'], count: 1 });
   });
 
-  test('within a life nothing is left out or applied again, but for a snapshot, and what follows a lost report', () => {
+  test('an incarnation must apply entries consecutively, except after a snapshot or a lost report', () => {
     const { tell, rule } = lab('raft');
     tell('a', applied(1, 2, 'x'));
     tell('a', { type: 'snapshot', phase: 'installed', index: 9, peer: null, bytes: 1 });
@@ -121,7 +121,7 @@ describe('Raft', () => {
     expect(rule('commit-never-back')).toMatchObject({ verdict: 'broken', unless: ['a'] });
   });
 
-  test('whoever left its group and is back in the same life applies its log again, from its snapshot or from the beginning', () => {
+  test('a node that rejoins its group may apply its log again within the same incarnation', () => {
     const { tell, rule } = lab('raft');
     for (const first of [1, 20, 1]) {
       tell('a', { type: 'started', recovered: first > 1 });
@@ -132,7 +132,7 @@ describe('Raft', () => {
     expect(rule('commit-never-back').verdict).toBe('holds');
   });
 
-  test('terms fall over a crash, where one was not on disk yet, and never within a life', () => {
+  test('a term may decrease across a crash, but never within an incarnation', () => {
     const { tell, rule } = lab('raft');
     tell('a', role('candidate', 4));
     tell('a', role('follower', 3), 2);
@@ -142,7 +142,7 @@ describe('Raft', () => {
   });
 });
 
-describe('a liar', () => {
+describe('with a Byzantine node', () => {
   function split() {
     const made = lab('pbft');
     for (const node of ['a', 'b', 'c']) made.tell(node, applied(1, 1, 'true'));
@@ -150,20 +150,20 @@ describe('a liar', () => {
     return made;
   }
 
-  test('in secret: broken, unless it lies; revealed: its reports are left out, and agreement holds', () => {
+  test('agreement is violated while the node is secret, and holds once its reports are excluded', () => {
     const { rule } = split();
     expect(rule('agreement')).toMatchObject({ verdict: 'broken', unless: ['d'] });
     expect(rule('agreement', new Set(['d'])).verdict).toBe('holds');
   });
 
-  test('one alone does not explain what two say on each side, revealed or not', () => {
+  test('no single node explains a conflict with at least two nodes on each side', () => {
     const { rule, tell } = split();
     tell('e', applied(1, 1, 'false'));
     expect(rule('agreement')).toMatchObject({ verdict: 'broken', unless: [] });
     expect(rule('agreement', new Set(['d']))).toMatchObject({ verdict: 'broken', unless: ['e'] });
   });
 
-  test('what explains each of two breaks alone does not explain the rule', () => {
+  test('no single node explains two violations that have different suspects', () => {
     const { rule, tell } = split();
     for (const node of ['a', 'b', 'd']) tell(node, applied(2, 2, 'true'));
     tell('c', applied(2, 2, 'false'));
@@ -172,7 +172,7 @@ describe('a liar', () => {
 });
 
 describe('a broadcast', () => {
-  test('is delivered once a life, and told again after a restart', () => {
+  test('may be delivered only once per incarnation, but may be reported again after a restart', () => {
     const { tell, rule } = lab('reliable');
     tell('b', delivery(1));
     tell('b', delivery(1, 'd', true), 2);
@@ -181,14 +181,14 @@ describe('a broadcast', () => {
     expect(rule('no-duplication')).toMatchObject({ verdict: 'broken', unless: ['b'] });
   });
 
-  test('has one content everywhere', () => {
+  test('must have the same content on every node', () => {
     const { tell, rule } = lab('best-effort');
     tell('b', delivery(1));
     tell('c', delivery(1, 'other'));
     expect(rule('integrity').verdict).toBe('broken');
   });
 
-  test('keeps its origin’s order where the options promise it', () => {
+  test("must be delivered in its origin's order if FIFO is enabled", () => {
     const { tell, rule } = lab('reliable', { fifo: true });
     tell('b', delivery(1));
     tell('b', delivery(3));
@@ -199,7 +199,7 @@ describe('a broadcast', () => {
   });
 });
 
-test('reports that are missing, and those that a node says are lost, are counted; a liar’s are not', () => {
+test('counts missing reports, except those of Byzantine nodes', () => {
   const { judge, tell } = lab('raft');
   tell('a', role('follower', 1), 1, 2);
   tell('b', role('follower', 1), 1, 1);
@@ -207,7 +207,7 @@ test('reports that are missing, and those that a node says are lost, are counted
   expect(judge.verdict(new Set(['b'])).missing).toBe(2);
 });
 
-test('a life that nobody has brought here is missing where the next one goes on from its disk', () => {
+test('counts an unseen earlier incarnation as missing when a later one recovers from its disk', () => {
   const { judge, tell } = lab('raft');
   tell('a', { type: 'started', recovered: true }, 2);
   tell('a', { type: 'started', recovered: true }, 3);
@@ -216,7 +216,7 @@ test('a life that nobody has brought here is missing where the next one goes on 
   expect(judge.verdict(nobody).missing).toBe(0);
 });
 
-test('nothing is missing of a node without a server, whatever number its only report bears', () => {
+test('counts no missing reports for a node without a server, whatever its report number', () => {
   const { judge, tell } = lab('raft');
   tell('a', { type: 'started', recovered: false }, 1, 999, 'client');
   expect(judge.verdict(nobody).missing).toBe(0);
@@ -224,7 +224,7 @@ test('nothing is missing of a node without a server, whatever number its only re
   expect(judge.verdict(nobody).missing).toBe(999);
 });
 
-test('keeps so many claims, says how many subjects it has forgotten, and not what was found broken', () => {
+test('evicts old subjects at capacity and counts them, but keeps detected violations', () => {
   const { tell, rule } = lab('raft');
   tell('a', applied(1, 1, 'x'));
   tell('b', applied(1, 1, 'y'));
@@ -234,12 +234,12 @@ test('keeps so many claims, says how many subjects it has forgotten, and not wha
   expect({ verdict, count }).toEqual({ verdict: 'broken', count: 1 });
 });
 
-test('rules keep the names and sentences that they have in the simulator', () => {
+test('every Raft and PBFT trace invariant has a description', () => {
   for (const protocol of [raft, pbft])
     for (const { sentence } of protocol.rules.ofReports?.({} as never) ?? []) expect(sentence).not.toBe('');
 });
 
-test('of what replicas show, a second batch that prepares at one place of one view is told, and nothing that has not prepared', () => {
+test('two batches prepared at one view and sequence number are a violation, and unprepared batches are ignored', () => {
   const { judge, rule } = lab('pbft');
   let seq = 0;
   const show = (node: string, digest: string, prepares: number, reign = 0): void => {
@@ -262,7 +262,7 @@ test('of what replicas show, a second batch that prepares at one place of one vi
   show('b', 'x', 3);
   show('c', 'y', 2);
   show('c', 'y', 3, 1);
-  expect(rule('one-prepared')).toMatchObject({ verdict: 'holds', told: 2 });
+  expect(rule('one-prepared')).toMatchObject({ verdict: 'holds', checked: 2 });
   show('c', 'y', 3);
   const { verdict, breaks, unless } = rule('one-prepared');
   expect({ verdict, unless }).toEqual({ verdict: 'broken', unless: ['b', 'c'] });
@@ -270,7 +270,7 @@ test('of what replicas show, a second batch that prepares at one place of one vi
   expect(judge.verdict(nobody).missing).toBe(0);
 });
 
-test('where so many are known to lie that one is left, nothing can be said: what it tells contradicts nobody', () => {
+test('an invariant is unchecked when fewer than two trusted nodes remain', () => {
   const { judge, tell } = lab('pbft');
   for (const [node, digest] of Object.entries({ a: 'x', b: 'x', c: 'x', d: 'y' }))
     tell(node, applied(1, 1, digest));
@@ -279,7 +279,7 @@ test('where so many are known to lie that one is left, nothing can be said: what
     return [reporters, rules.find(({ rule }) => rule === 'agreement')?.verdict];
   };
   expect(verdicts('a', 'b')).toEqual([2, 'broken']);
-  expect(verdicts('a', 'b', 'c')).toEqual([1, 'untold']);
-  expect(verdicts('a', 'b', 'c', 'd')).toEqual([0, 'untold']);
+  expect(verdicts('a', 'b', 'c')).toEqual([1, 'unchecked']);
+  expect(verdicts('a', 'b', 'c', 'd')).toEqual([0, 'unchecked']);
   expect(verdicts('d')).toEqual([3, 'holds']);
 });

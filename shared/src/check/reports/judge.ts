@@ -4,16 +4,22 @@ import { Claims, type EventRef, type Side } from './claims.js';
 import { FreshReads } from './fresh-reads.js';
 import { beginAnew, rememberDelivered, type Track, Tracks } from './tracks.js';
 
-/** Reports that can't all be true. `subject`: the reign, index, life or broadcast that they are about. */
+/**
+ * A set of reports that cannot all be true. `subject` is the epoch, index, incarnation or broadcast that they
+ * concern.
+ */
 export type Break = {
   readonly subject: string;
-  /** What was said, and by whom; the values are the rule's: a node, a digest, a number. */
+  /**
+   * The conflicting values and the nodes that reported each. Depending on the invariant, a value is a node, a
+   * digest or a number.
+   */
   readonly sides: readonly {
     readonly value: string;
     readonly nodes: readonly NodeId[];
     readonly event: EventRef;
   }[];
-  /** Each of these alone, left out, takes the contradiction away: "broken, unless X's reports are false". */
+  /** The nodes whose exclusion alone would resolve the conflict: "violated, unless X's reports are false". */
   readonly unless: readonly NodeId[];
 };
 
@@ -22,37 +28,40 @@ export type RuleVerdict = {
   readonly sentence: string;
   readonly kind: ReportRule['kind'];
   /**
-   * `untold`: no report that it can be told from has come yet, or so many liars are left out that none is left to be held against another.
-   * `holds`: none that has come contradicts another.
+   * `holds`: no received report contradicts another. `unchecked`: no relevant report has arrived, or too few
+   * nodes remain to compare after excluding the Byzantine ones.
    */
-  readonly verdict: 'holds' | 'broken' | 'untold';
-  /** How many reports were judged, and how many subjects were forgotten meanwhile, since there is room for so many. */
+  readonly verdict: 'holds' | 'broken' | 'unchecked';
+  /** Number of reports checked. `forgotten` is the number of subjects evicted for lack of capacity. */
   readonly told: number;
   readonly forgotten: number;
-  /** How many subjects there are reports on that can't all be true, and the first of them. */
+  /** Number of subjects with conflicting reports. `breaks` lists the first few. */
   readonly count: number;
   readonly breaks: readonly Break[];
-  /** Each of these alone, left out, makes the whole rule hold. */
+  /** The nodes whose exclusion alone would make the invariant hold. */
   readonly unless: readonly NodeId[];
 };
 
 export type Safety = {
   readonly rules: readonly RuleVerdict[];
-  /** Reports that are missing: no verdict `holds` is complete then. */
+  /** Number of missing reports. If it is above 0, a `holds` verdict is incomplete. */
   readonly missing: number;
-  /** Nodes whose reports count. */
+  /** Number of nodes whose reports are taken into account. */
   readonly reporters: number;
 };
 
-/** Breaks of one rule that a verdict carries. */
+/** Maximum number of violations included in a verdict. */
 const breaksShown = 4;
-/** Deliveries that stand for one another are looked for among the newest of a life, as many as `Claims` keeps. */
+/** An invariant with the claims collected for it. */
 type Ruled = { readonly rule: ReportRule; readonly claims: Claims };
 
 /**
- * Holds the reports of all nodes of one run against each other, as they come, and says which rules they show to be broken.
- * Those of one life must come in their order; across lives and nodes any order will do. Keeps at most `claimsMax` claims a
- * rule. It believes whoever is not named as a liar when it is asked, so a liar that is revealed later changes what it says.
+ * Checks a run's invariants by comparing the trace reports of all nodes as they arrive. Reports of one
+ * incarnation must arrive in order; otherwise any order works. At most `maxClaims` claims are stored per
+ * invariant.
+ *
+ * A verdict trusts every node that the caller does not name as Byzantine, so revealing a Byzantine node later
+ * can change it.
  */
 export class ReportJudge {
   readonly #rules: readonly Ruled[];
@@ -60,16 +69,22 @@ export class ReportJudge {
   readonly #reads = new FreshReads();
   readonly #heir: NodeId | null;
 
-  /** `heir`: the node that began this run with what it had kept of another. */
+  /**
+   * `recoveredNode` is the node whose log from an earlier run seeded this one through unsafe recovery, if
+   * any.
+   */
   constructor(rules: readonly ReportRule[], heir: NodeId | null = null) {
     this.#heir = heir;
     this.#rules = rules.map((rule) => ({ rule, claims: new Claims() }));
   }
 
-  /** `heardMs`: when it arrived, by this page's wall clock. Without it nothing is said about which of two machines did something first. */
+  /**
+   * Processes a trace event. `receivedMs` is its arrival time on this page's wall clock. Without it,
+   * invariants that compare times across machines are not checked.
+   */
   take(event: TraceEvent, heardMs: number | null = null): void {
     const track = this.#tracks.of(event);
-    // Anybody may tell that a message to its server, which it does not have, was lost.
+    // A node without a server can still report that a message to its server was lost.
     if (event.instance === serverInstance && event.type !== 'lost') {
       if (!track.serves && event.node !== this.#heir)
         track.isReturn = event.type === 'started' && event.recovered;
@@ -80,7 +95,7 @@ export class ReportJudge {
     if (event.report === undefined) return;
     track.got += 1;
     track.highest = Math.max(track.highest, event.report);
-    // What came before is told already, and what is missing may have been anything.
+    // Skip duplicates. After a gap, the last applied index is unknown.
     if (event.report <= track.report) return;
     if (event.report !== track.report + 1) track.applied = null;
     track.report = event.report;
@@ -92,7 +107,10 @@ export class ReportJudge {
     follow(track, event);
   }
 
-  /** What a node shows of itself proves nothing to be missing: it is left out where much is told. */
+  /**
+   * Collects claims from a state event. These are not numbered reports and may be dropped under load, so they
+   * never count as missing.
+   */
   #look(event: TraceEvent & { readonly type: 'state' }): void {
     const { slots } = event.observation;
     if (slots === undefined) return;
@@ -107,7 +125,7 @@ export class ReportJudge {
       }
   }
 
-  /** What the reports show, without those of `liars`. */
+  /** Returns the verdict for each invariant, ignoring the reports of `byzantineNodes`. */
   verdict(liars: ReadonlySet<NodeId>): Safety {
     const reporters = this.#tracks.reporters(liars).size;
     const isAlone = liars.size > 0 && reporters < 2;
@@ -115,7 +133,7 @@ export class ReportJudge {
       .map((ruled) =>
         ruled.rule.kind === 'fresh-reads' ? this.#reads.verdict(ruled.rule, liars) : verdictOf(ruled, liars),
       )
-      .map((rule) => (isAlone && rule.verdict === 'holds' ? { ...rule, verdict: 'untold' as const } : rule));
+      .map((rule) => (isAlone && rule.verdict === 'holds' ? { ...rule, verdict: 'unchecked' as const } : rule));
     return { rules, missing: this.#tracks.missing(liars), reporters };
   }
 }
@@ -125,7 +143,7 @@ function judge({ rule, claims }: Ruled, event: TraceEvent, track: Track): void {
   const say = (subject: string, value: string, nodes: readonly NodeId[] = [event.node]): void =>
     claims.add(subject, value, { nodes, event: at });
   const life = `${event.node} ${event.life}`;
-  /** Two reports of one life that can't both be true: they need each other, and one node to lie. */
+  /** Records two contradictory reports of one incarnation. Excluding that one node resolves the conflict. */
   const contradict = (before: { readonly value: number; readonly event: EventRef }, now: number): void => {
     const subject = `${life} ${event.seq}`;
     claims.add(subject, `${before.value}`, { nodes: [event.node], event: before.event });
@@ -180,21 +198,22 @@ function judgeDelivery(
 ): void {
   const name = broadcastName(event);
   if (rule.kind === 'same-content') return say(name, event.digest);
-  // What an earlier life delivered is told once more, and delivered once all the same.
+  // A restarted node reports its earlier deliveries again, which does not count as delivering them twice.
   if (event.isRecovered) return;
-  // Each delivery is an event of its own: two of them are two things said of what can be only one. The same node says both.
+  // Use the event's sequence number as the value, so that a second delivery of the same broadcast conflicts
+  // with the first.
   if (rule.kind === 'delivered-once') return say(`${event.node} ${event.life} ${name}`, `${event.seq}`);
   claims.count();
   const before = track.delivered.get(originOf(event));
   if (before !== undefined && event.sequence < before.value) contradict(before, event.sequence);
 }
 
-/** After it was judged: what the next events of this life are held against. */
+/** Updates an incarnation's progress after an event was checked, for comparison with its later events. */
 function follow(track: Track, event: TraceEvent): void {
   const at = refOf(event);
   if (event.type === 'started') beginAnew(track);
   else if (event.type === 'applied') track.applied = { value: event.last, event: at };
-  // Its entries are left out: the index is applied at once.
+  // A snapshot skips the entries before its index, and that index is applied next.
   else if (event.type === 'snapshot')
     track.applied =
       track.applied !== null && event.index <= track.applied.value
@@ -232,7 +251,7 @@ function verdictOf({ rule, claims }: Ruled, liars: ReadonlySet<NodeId>): RuleVer
     rule: rule.name,
     sentence: rule.sentence,
     kind: rule.kind,
-    verdict: broken.length > 0 ? 'broken' : claims.told === 0 ? 'untold' : 'holds',
+    verdict: broken.length > 0 ? 'broken' : claims.told === 0 ? 'unchecked' : 'holds',
     told: claims.told,
     forgotten: claims.forgotten,
     count: broken.length,
@@ -241,7 +260,7 @@ function verdictOf({ rule, claims }: Ruled, liars: ReadonlySet<NodeId>): RuleVer
   };
 }
 
-/** What is said by others than these; sides that nobody takes any more are none. */
+/** Removes the claims that depend on any of `nodes`, and any groups that become empty. */
 function without(sides: readonly Side[], nodes: ReadonlySet<NodeId>): readonly Side[] {
   return sides
     .map(({ value, claims }) => ({

@@ -2,30 +2,33 @@ import { forgetOldest, type NodeId } from '../../core/index.js';
 import type { TraceEvent } from '../../trace/index.js';
 import type { EventRef } from './claims.js';
 
-/** Where one life of one node has come to, as it has told. */
+/** The progress of one incarnation of a node, according to its reports. */
 export type Track = {
-  /** Its server has told something: what others report no rule is judged by. */
+  /**
+   * Whether the node's server instance has reported anything. Only server reports are checked against
+   * invariants.
+   */
   serves: boolean;
-  /** It began with what an earlier life had written. */
+  /** Whether the server started from state that an earlier incarnation had persisted. */
   isReturn: boolean;
-  /** The number of its last report; the next one follows it, unless some are lost. */
+  /** Number of the last report. The next one follows consecutively unless some are lost. */
   report: number;
   got: number;
   highest: number;
   lost: number;
-  /** The highest reign, and who said so. */
+  /** The highest epoch reported, and the event that reported it. */
   reign: { readonly value: number; readonly event: EventRef } | null;
-  /** The last index that was applied; null: unknown, what comes next can't be held against it. */
+  /** The last applied index, or null if it is unknown and the next one cannot be checked. */
   applied: { readonly value: number; readonly event: EventRef } | null;
-  /** Of each origin and incarnation, the last sequence that was delivered. */
+  /** The last delivered sequence number for each origin and incarnation. */
   readonly delivered: Map<string, { readonly value: number; readonly event: EventRef }>;
 };
 
-/** Lives that are followed; beyond, the oldest are forgotten. */
+/** Maximum number of incarnations tracked. Beyond it, the oldest are evicted. */
 const tracksMax = 1_024;
 const originsMax = 512;
 
-/** What each life of each node has told so far. */
+/** Tracks the reported progress of each incarnation of each node. */
 export class Tracks {
   readonly #tracks = new Map<string, Track>();
 
@@ -49,14 +52,17 @@ export class Tracks {
     return track;
   }
 
-  /** Those whose servers have told something, without `liars`. */
+  /** Returns the nodes whose servers have reported anything, excluding `byzantineNodes`. */
   reporters(liars: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
     const serving = [...this.#tracks].filter(([, { serves }]) => serves);
     const nodes = serving.map(([key]) => nodeOf(key));
     return new Set(nodes.filter((node) => !liars.has(node)));
   }
 
-  /** Reports of servers that there are, and that nobody has brought here. Of an earlier life that never came, one is known: that it began. */
+  /**
+   * Counts the server reports that are known to exist but have not arrived. An earlier incarnation that was
+   * never seen counts as one.
+   */
   missing(liars: ReadonlySet<NodeId>): number {
     const serving = [...this.#tracks].filter(([key, { serves }]) => serves && !liars.has(nodeOf(key)));
     const isFirst = (key: string): boolean =>
@@ -76,14 +82,17 @@ function lifeOf(key: string): number {
   return Number(key.split(' ')[1]);
 }
 
-/** The server has started, perhaps not for the first time in this life: a node can leave its group and come back. Its memory is new. */
+/**
+ * Resets an incarnation's progress when its server starts. That can happen more than once, because a node can
+ * leave its group and rejoin.
+ */
 export function beginAnew(track: Track): void {
   track.reign = null;
   track.applied = null;
   track.delivered.clear();
 }
 
-/** Remembers the last of an origin; of too many origins the oldest are forgotten. */
+/** Records the last delivery from an origin, and evicts the oldest origins if there are too many. */
 export function rememberDelivered(track: Track, key: string, value: number, event: EventRef): void {
   track.delivered.delete(key);
   track.delivered.set(key, { value, event });

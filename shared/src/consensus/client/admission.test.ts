@@ -15,7 +15,7 @@ const written = (client: string, count: number) =>
   Array.from({ length: count }, (_, index) => ({ index, client, request: 1_000 + index, bytes: 0 }));
 const read = { request: 1_000, operation: body };
 
-test('one client gets half of the room, the next half of the rest, and so on', () => {
+test('gives each successive client half of the remaining capacity', () => {
   const writes = [];
   const counts: number[] = [];
   for (const client of ['a', 'b', 'c', 'd']) {
@@ -29,15 +29,15 @@ test('one client gets half of the room, the next half of the rest, and so on', (
 
 test.each<[string, OpenRequests]>([
   ['writes', { ...none, writes: written('a', 20) }],
-  ['reads that wait', { ...none, waiting: Array(20).fill({ ...read, client: 'a' }) }],
-  ['reads whose round is under way', { ...none, confirming: Array(20).fill({ ...read, client: 'a' }) }],
-  ['reads of the store', { ...none, queries: Array(20).fill({ query: 1, request: 1_000, client: 'a' }) }],
-])('%s of its own count twice, those of others once', (_what, open) => {
+  ['waiting reads', { ...none, waiting: Array(20).fill({ ...read, client: 'a' }) }],
+  ['reads being confirmed', { ...none, confirming: Array(20).fill({ ...read, client: 'a' }) }],
+  ['reads waiting for the store', { ...none, queries: Array(20).fill({ query: 1, request: 1_000, client: 'a' }) }],
+])('counts a client’s own %s twice and those of other clients once', (_what, open) => {
   expect(countAdmitted(open, 'a', asked('read', 100), room)).toBe(12);
   expect(countAdmitted(open, 'b', asked('read', 100), room)).toBe(22);
 });
 
-test('entries without a quorum leave no room for writes, and reads have theirs; what comes is taken in order', () => {
+test('admits reads but no writes at the write limit, and stops at the first request that does not fit', () => {
   const full = { ...room, writes: 0 };
   expect(countAdmitted(none, 'a', asked('write', 1), full)).toBe(0);
   expect(countAdmitted(none, 'a', asked('read', 100), full)).toBe(32);
@@ -49,7 +49,7 @@ test('entries without a quorum leave no room for writes, and reads have theirs; 
   expect(countAdmitted({ ...none, writes: written('a', 3) }, 'a', asked('write', 9), some)).toBe(1);
 });
 
-test('a write that the leader holds already is taken no second time, and not refused either: its answer is on the way', () => {
+test('neither admits nor refuses a retry of a pending write', () => {
   const open = { ...none, writes: written('a', 2).map((write) => ({ ...write, request: write.index + 1 })) };
   const numbers = (client: string) =>
     admit(open, client, asked('write', 4), room).taken.map(({ request }) => request);
@@ -60,7 +60,7 @@ test('a write that the leader holds already is taken no second time, and not ref
   expect(admit(open, 'a', asked('write', 3), { ...room, writes: 0 }).refused).toHaveLength(1);
 });
 
-test('one client’s large writes leave half of the bytes to others, those that it has asked for before among them', () => {
+test('limits a client to half of the byte capacity, including its pending writes', () => {
   const large = asked('write', 9).map((each) => ({ ...each, body: new Uint8Array(8) }));
   expect(countAdmitted(none, 'a', large, room)).toBe(4);
   const writes = written('a', 3).map((write) => ({ ...write, bytes: 8 }));
@@ -69,7 +69,7 @@ test('one client’s large writes leave half of the bytes to others, those that 
   expect(countAdmitted({ ...none, writes }, 'b', large, left)).toBe(3);
 });
 
-test('bytes are bounded with the write that goes beyond, and those after it', () => {
+test('admits the write that crosses the byte limit but none after it', () => {
   const large = asked('write', 5).map((request) => ({ ...request, body: new Uint8Array(40) }));
   expect(countAdmitted(none, 'a', large, room)).toBe(1);
   expect(countAdmitted(none, 'a', large, { ...room, bytes: 0 })).toBe(0);
@@ -83,7 +83,7 @@ test('does not count committed writes against a client’s share of the uncommit
   expect([-1, 0, 2].map(count)).toEqual([0, 1, 2]);
 });
 
-/** Has leader `s1` take a claim, a write and a read from `client`. */
+/** Passes an expiry claim, a write and a read from `client` to leader `s1`. */
 function take(client: string, limits = room) {
   const effects: Effect<ClientResponses>[] = [];
   const step = { state: { self: 's1', leader: 's1', appliedIndex: 0 }, effects };
@@ -93,12 +93,12 @@ function take(client: string, limits = room) {
   return { writes: writes.map(({ mode }) => mode), reads, responses };
 }
 
-test('takes an expiry claim from the leader’s own client', () => {
+test('accepts an expiry claim from the leader’s own client', () => {
   const reads = [{ client: 's1', request: 2, operation: body }];
   expect(take('s1')).toEqual({ writes: ['claim', 'write'], reads, responses: [] });
 });
 
-test('rejects an expiry claim from any other client, and takes its other requests', () => {
+test('rejects an expiry claim from any other client, but accepts its other requests', () => {
   const { writes, reads, responses } = take('s2');
   expect([writes, reads.length]).toEqual([['write'], 1]);
   expect(responses.map((each) => each.status === 'ok' && decodeAnswer(each.result).kind)).toEqual([
@@ -106,7 +106,7 @@ test('rejects an expiry claim from any other client, and takes its other request
   ]);
 });
 
-test('answers busy to the requests that do not fit', () => {
+test('responds busy to the requests that do not fit', () => {
   const responses = [0, 1, 2].map((request) => ({ request, status: 'busy' }));
   expect(take('s1', { ...room, writes: 0 })).toEqual({ writes: [], reads: [], responses });
 });

@@ -3,27 +3,30 @@ import { encodeAnswer } from '../../store/index.js';
 import { type Answering, countOpen, type OpenRequests, type PendingRead, respond } from './answers.js';
 import type { ClientRequest } from './messages.js';
 
-/** What a leader has room for. */
+/** How many more requests a leader can accept. */
 export type Room = {
-  /** Requests without an answer, those that it holds already among them. */
+  /** Maximum number of unanswered requests, including those that the leader already has. */
   readonly pendingMax: number;
-  /** Writes, and bytes of them, beside those that wait for a quorum. */
+  /** Number of additional uncommitted writes allowed. `bytes` is the corresponding limit on their size. */
   readonly writes: number;
   readonly bytes: number;
-  /** Up to here a quorum has them. */
+  /** The leader's commit index. Writes up to it no longer count as uncommitted. */
   readonly commitIndex: Index;
 };
 
-/** `refused` is told to come again. What is in neither list came before, and will be answered. */
+/**
+ * The requests that a leader accepts, and those that get a `busy` response. Requests in neither list are
+ * duplicates of pending writes.
+ */
 export type Admitted = {
   readonly taken: readonly ClientRequest[];
   readonly refused: readonly ClientRequest[];
 };
 
 /**
- * Which of a client's requests a leader takes, from the first on. No write that it holds already: a client repeats what is not answered soon,
- * and copies in the log would make answers come later still. And nobody gets more room than it leaves, so that who asks without end can't
- * have all others told to come again.
+ * Selects the leading requests of a client that the leader accepts. Retries of pending writes are skipped,
+ * because duplicates in the log would add load. A client may take no more capacity than it leaves free, so
+ * that it cannot starve others.
  */
 export function admit(
   open: OpenRequests,
@@ -56,12 +59,13 @@ export function admit(
 
 const notFromLeader = encodeAnswer({
   kind: 'bad-command',
-  why: 'only who leads says that a session is over',
+  why: 'only the leader may expire a session',
 });
 
 /**
- * A leader takes what it has room for, and tells the client to come again with the rest. Of claims it takes its own alone: one that a former
- * leader has made counts time in which nobody may have heard the session.
+ * Splits a client's admitted requests into writes and reads, and responds `busy` to the rest. Session expiry
+ * claims are accepted only from the leader's own client, because a former leader's claim may count time in
+ * which the session could not be renewed.
  */
 export function takeRequests(
   step: Answering & { readonly state: { readonly self: NodeId } },

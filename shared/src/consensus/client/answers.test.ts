@@ -35,7 +35,7 @@ function open(): OpenRequests {
   };
 }
 
-/** What a server answers: `a: 1 ok, 3 retry` for each message. */
+/** Runs a callback and formats each message that it sends, such as `a: 1 ok, 3 retry`. */
 function told(answers: (step: Parameters<typeof respond>[0]) => void): readonly string[] {
   const effects: Effect<ClientResponses>[] = [];
   answers({ state: { leader: 's1', appliedIndex: 0 }, effects });
@@ -50,21 +50,21 @@ function told(answers: (step: Parameters<typeof respond>[0]) => void): readonly 
   });
 }
 
-test('a write is answered by its own entry, whoever else’s lie between', () => {
+test('matches each applied entry to its pending write and skips other entries', () => {
   const requests = open();
   const outcomes = [5, 6, 7].map((index) => ({ index, result }));
   expect(told((step) => answerExecuted(step, requests, outcomes))).toEqual(['a: 1 ok', 'b: 2 ok']);
   expect(requests.writes).toEqual([{ index: 8, client: 'a', request: 3, bytes: 0 }]);
 });
 
-test('a read is answered by its own query, once', () => {
+test('responds to a read once, when its query result arrives', () => {
   const requests = open();
   expect(told((step) => answerQueried(step, requests, 2, result))).toEqual(['b: 8 ok']);
   expect(told((step) => answerQueried(step, requests, 2, result))).toEqual([]);
   expect(requests.queries).toEqual([{ query: 1, client: 'a', request: 7 }]);
 });
 
-test('a leader that leads no more tells each client to ask the next one, for all that it holds', () => {
+test('asks clients to retry all pending requests when the leader steps down', () => {
   expect(countOpen(open())).toBe(8);
   const others = [{ client: 'c', request: 9 }];
   expect(told((step) => answerAllRetry(step, open(), others))).toEqual([
@@ -74,7 +74,7 @@ test('a leader that leads no more tells each client to ask the next one, for all
   ]);
 });
 
-test('one message carries so many answers, and so many bytes of them, unless a single one is larger', () => {
+test('splits responses at the count and byte limits, and sends an oversized result alone', () => {
   const sizes = (responses: readonly number[]): readonly number[] =>
     told((step) =>
       respond(
@@ -93,12 +93,12 @@ test('one message carries so many answers, and so many bytes of them, unless a s
   expect(sizes([])).toEqual([]);
 });
 
-test('requests that were not taken are all asked for again', () => {
+test('responds with retry to every request that was not accepted', () => {
   const requests = [4, 7].map((request) => ({ request, mode: 'read' as const, body: operation }));
   expect(told((step) => answerRetry(step, 'a', requests))).toEqual(['a: 4 retry, 7 retry']);
 });
 
-test('writes are known by the entries that hold them, one after the other', () => {
+test('tracks writes at consecutive log indexes', () => {
   const requests = { ...open(), writes: [] };
   const writes = [4, 7].map((request) => ({
     request,
@@ -112,7 +112,7 @@ test('writes are known by the entries that hold them, one after the other', () =
   ]);
 });
 
-test('announces a new leader to the local client, and fired watches to their owners, with an empty answer', () => {
+test('sends an empty response to announce a new leader locally and to signal fired watches', () => {
   const effects: Effect<ClientResponses>[] = [];
   const step = { state: { self: 's1', leader: 's2', appliedIndex: 4 }, effects };
   tellLeader(step);
@@ -124,7 +124,7 @@ test('announces a new leader to the local client, and fired watches to their own
   expect(effects).toEqual(['s1', 'a'].map((to) => ({ type: 'send', to, instance: 'client', message })));
 });
 
-test('fills each message of a long answer up to the byte limit', () => {
+test('fills each response message up to the byte limit', () => {
   const effects: Effect<ClientResponses>[] = [];
   const half = new Uint8Array(requestBytesPerMessageMax / 2);
   const responses = [1, 2, 3, 4].map((request) => ({ request, status: 'ok', result: half }) as const);

@@ -7,7 +7,7 @@ import {
   requestsPerMessageMax,
 } from './messages.js';
 
-/** A client's write whose entry is in this leader's log. */
+/** A client's write that is in the leader's log and has not been answered yet. */
 export type PendingWrite = {
   readonly index: Index;
   readonly client: NodeId;
@@ -19,20 +19,22 @@ export type PendingRead = {
   readonly request: number;
   readonly operation: Uint8Array;
 };
-/** A read that the store is being asked. */
+/** A client's read that is waiting for the store's result. */
 export type PendingQuery = { readonly query: number; readonly client: NodeId; readonly request: number };
 
-/** What a leader holds unanswered. */
+/** The client requests that a leader has not answered yet. */
 export type OpenRequests = {
-  /** In the order of their indexes. */
+  /** The pending writes, in index order. */
   readonly writes: PendingWrite[];
-  /** Reads that wait for the next round, and those whose round is being confirmed. */
+  /**
+   * Reads that are waiting for the next confirmation round. `confirming` contains those of the current round.
+   */
   readonly waiting: readonly PendingRead[];
   readonly confirming: readonly PendingRead[];
   readonly queries: PendingQuery[];
 };
 
-/** A server's step under way, as far as answers need it. */
+/** The part of a server's step context that is needed to respond to clients. */
 export type Answering = {
   readonly state: { readonly leader: NodeId | null; readonly appliedIndex: Index };
   readonly effects: { push(effect: Effect<ClientResponses>): unknown };
@@ -40,7 +42,7 @@ export type Answering = {
 
 export type Addressed = { readonly client: NodeId; readonly response: ClientResponse };
 
-/** Answers in as many messages as they need: one that a frame can't carry would never arrive, and be asked for for ever. */
+/** Sends responses to a client, split across messages so that each fits in a frame. */
 export function respond(step: Answering, client: NodeId, responses: readonly ClientResponse[]): void {
   let part: ClientResponse[] = [];
   let bytes = 0;
@@ -65,14 +67,14 @@ function sendResponses(step: Answering, client: NodeId, responses: readonly Clie
 }
 
 /**
- * Tells the client beside a server who leads now: it need not wait until an earlier leader has been silent for long enough. To a client whose
- * session owns something an answer to nothing says as well that there may be news.
+ * Notifies the client on this node of the new leader, so that it need not wait for a timeout. The empty
+ * response also prompts a client with watches to poll for events.
  */
 export function tellLeader(step: Answering & { readonly state: { readonly self: NodeId } }): void {
   sendResponses(step, step.state.self, []);
 }
 
-/** Answers many requests with one message for each client. */
+/** Sends responses to many requests, grouped into messages by client. */
 export function respondAll(step: Answering, answers: readonly Addressed[]): void {
   const byClient = new Map<NodeId, ClientResponse[]>();
   for (const { client, response } of answers) {
@@ -83,7 +85,7 @@ export function respondAll(step: Answering, answers: readonly Addressed[]): void
   for (const [client, responses] of byClient) respond(step, client, responses);
 }
 
-/** Asks for the same requests again: here they were not taken. */
+/** Responds with `retry` to requests that this server has not accepted. */
 export function answerRetry(step: Answering, client: NodeId, requests: readonly ClientRequest[]): void {
   respond(
     step,
@@ -92,7 +94,10 @@ export function answerRetry(step: Answering, client: NodeId, requests: readonly 
   );
 }
 
-/** Raft's dissertation, 6.3: the leader responds once the entry has been applied. */
+/**
+ * Responds to the writes whose entries have just been applied (Raft dissertation, section 6.3), and notifies
+ * clients whose watches fired.
+ */
 export function answerExecuted(step: Answering, open: OpenRequests, outcomes: readonly Outcome[]): void {
   const { writes } = open;
   const answers: Addressed[] = [];
@@ -108,7 +113,7 @@ export function answerExecuted(step: Answering, open: OpenRequests, outcomes: re
   respondAll(step, answers);
 }
 
-/** The store has answered a read whose index had been confirmed. */
+/** Sends the store's result for a read to the client that requested it. */
 export function answerQueried(
   step: Answering,
   { queries }: Pick<OpenRequests, 'queries'>,
@@ -122,7 +127,10 @@ export function answerQueried(
   respond(step, pending.client, [{ request: pending.request, status: 'ok', result }]);
 }
 
-/** A leader that leads no more can't tell what becomes of these: the client asks the next one. */
+/**
+ * Responds with `retry` to all pending requests when a leader steps down, since it can no longer know their
+ * outcome.
+ */
 export function answerAllRetry(
   step: Answering,
   { writes, confirming, waiting, queries }: OpenRequests,
@@ -135,12 +143,12 @@ export function answerAllRetry(
   );
 }
 
-/** Requests that wait for something here, of all kinds. */
+/** Returns the total number of pending writes and reads. */
 export function countOpen({ writes, confirming, waiting, queries }: OpenRequests): number {
   return writes.length + confirming.length + waiting.length + queries.length;
 }
 
-/** Where `writes` begins to hold entries of the next append. */
+/** Records a client's writes as pending at consecutive log indexes, starting at `firstIndex`. */
 export function track(
   { writes }: OpenRequests,
   client: NodeId,

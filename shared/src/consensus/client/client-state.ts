@@ -12,61 +12,73 @@ import type { ClientMessage } from './messages.js';
 import type { LeaderClientOptions } from './options.js';
 import type { Ownership } from './ownership.js';
 
-/** A request of a local user, or the client's own: to open a session, to renew it, or to ask for its news. */
+/**
+ * An unanswered request of a client. It comes from the local user, or from the client itself to open a
+ * session, renew it or poll for events.
+ */
 export type Request = {
-  /** Its number among all that this client ever sends, earlier lives included: rises. */
+  /** The request's number, which increases across all incarnations of this client. */
   readonly id: number;
   readonly request: RequestId | null;
   mode: 'write' | 'read' | 'localRead' | 'openSession' | 'control';
   readonly operation: Uint8Array;
-  /** What an administrator asks for; of `control` alone. */
+  /** The administrator's action for a `control` request, otherwise null. */
   readonly action: ControlAction | null;
-  /** Within the session; 0 without. */
+  /** The sequence number within the session, or 0 if none has been assigned. */
   sequence: number;
   deadlineAt: number;
   resendAt: number;
   attempts: number;
-  /** Times that nobody answered; what waits for an election is not kept waiting longer for it. */
+  /**
+   * Number of attempts that timed out, which determines the retry backoff. A `retry` response during an
+   * election does not count.
+   */
   silences: number;
-  /** The message that it last went with; 0 before it has been sent. */
+  /** The batch in which the request is in flight, or 0 if it is not in flight. */
   batch: number;
 };
 
-/** Raft's dissertation, section 6.3. Plain data. */
+/** The state of a client of a leader-based protocol (Raft dissertation, section 6.3). It is plain data. */
 export type ClientState = JumpGuard & {
   readonly self: NodeId;
-  /** Drawn for this life alone. */
+  /** A random number that is specific to this incarnation. */
   readonly seed: number;
   readonly options: LeaderClientOptions;
-  /** The newest configuration that this client has heard of, and who serves in it. */
+  /** The id of the latest configuration that this client knows. `servers` lists its voters. */
   configuration: ConfigurationId;
   servers: readonly NodeId[];
-  /** Those that served before, the last ones first: where none of today's can be reached, they may know who serves now. */
+  /**
+   * Servers of earlier configurations, most recent first. They are asked for the current servers when none of
+   * those is reachable.
+   */
   former: readonly NodeId[];
   lastWrite: WriteId;
-  /** Counts this client's lives, durably: no request or session of an earlier one is ever taken for one of this. */
+  /**
+   * The persisted incarnation number. It keeps request ids and sessions from before a restart distinct from
+   * new ones.
+   */
   incarnation: number;
   nextRequest: number;
   session: number | null;
-  /** Requests wait here until the session is open. */
+  /** True while a session is being opened. Writes wait until it is open. */
   opening: boolean;
   nextSequence: number;
   ownership: Ownership;
-  /** The server that is believed to lead; without one, the place of the server that is asked. */
+  /** The presumed leader. If it is null, `rotation` selects the server to contact. */
   leader: NodeId | null;
   rotation: number;
-  /** How far the log had been applied where this client was answered: no later answer may show less. */
+  /** The highest applied index in any response so far. Later reads must reflect at least this index. */
   seen: Index;
-  /** A server runs in this tab, too. */
+  /** True if this node also runs a server. */
   isBesideServer: boolean;
-  /** Nodes that this one has a link to. */
+  /** The nodes to which this node currently has a link. */
   readonly linked: NodeId[];
-  /** By id, rising: all that is not answered yet. */
+  /** All unanswered requests, in ascending id order. */
   readonly requests: Request[];
-  /** Messages that are not wholly answered, and how many of their requests are open. */
+  /** The batches in flight, each with its number of unanswered requests. */
   readonly batches: { readonly batch: number; open: number }[];
   nextBatch: number;
-  /** When the retry timer is due; null when it is not set. */
+  /** The time at which the retry timer is due, or null if it is not set. */
   wakeAt: number | null;
 };
 

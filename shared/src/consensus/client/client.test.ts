@@ -16,13 +16,13 @@ import { leaderClient } from './client.js';
 import type { ClientState } from './client-state.js';
 import type { ClientRequests, ClientResponse } from './messages.js';
 
-/** As Raft's servers know it. */
+/** The client Process, typed with Raft's messages and options. */
 const client: Process<ClientState, RaftMessage, RaftOptions> = leaderClient;
 const voters = ['s1', 's2', 's3'];
 const operation = Uint8Array.of(1, 2, 3);
 const life = 2 ** 32;
 
-/** A client on `self`, and what it is told and does. */
+/** Drives a client Process on node `self` and returns its effects. */
 class Client {
   readonly state: ClientState;
   nowMs = 1_000;
@@ -58,7 +58,7 @@ class Client {
 }
 
 const store = createStore();
-/** Answers of a real store: to an opened session, and to a put. */
+/** A real store's response to opening a session. */
 const opened = store.apply(1, encodeOpenSession('client', 'z'));
 const requestsIn = (effects: readonly Effect<RaftMessage>[]) =>
   sent(effects).flatMap(({ to, message }) =>
@@ -70,11 +70,11 @@ const sequencesIn = (effects: readonly Effect<RaftMessage>[]) =>
     return command?.kind === 'command' ? [command.sequence, command.firstUnanswered] : null;
   });
 const ok = (request: number, result: Uint8Array): ClientResponse => ({ request, status: 'ok', result });
-/** `[1, bytes]` and `[2]` in the store's codec. */
+/** Encodes a one-byte result (`[1, bytes]`) in the store's codec. `expired` is `[2]`. */
 const answered = (byte: number) => Uint8Array.of(0x92, 1, 0xc4, 1, byte);
 const expired = Uint8Array.of(0x91, 2);
 
-/** With its session open, by request 1 of its life. */
+/** Creates a client that has opened its session and completed one write. */
 const ready = (self = 'z', options: Partial<RaftOptions> = {}) => {
   const client = new Client(self, options);
   client.propose();
@@ -84,7 +84,7 @@ const ready = (self = 'z', options: Partial<RaftOptions> = {}) => {
 };
 
 describe('the client (dissertation 6.2, 6.3)', () => {
-  it('opens a session first, and sends nothing before this life’s number is durable', () => {
+  it('opens a session first, and sends nothing before its incarnation number is durable', () => {
     const client = new Client();
     const effects = client.propose();
     expect(effects.filter(({ type }) => type === 'send')).toEqual([
@@ -109,13 +109,13 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     ]);
   });
 
-  it('numbers its requests anew in each life, so that no late answer is taken for one of this', () => {
+  it('uses new request ids in each incarnation and ignores responses to earlier ones', () => {
     const client = new Client('z', {}, 6);
     expect(requestsIn(client.propose())[0]?.request).toBe(7 * life + 1);
     expect(client.hear('s1', ok(life + 1, opened))).toEqual([]);
   });
 
-  it('a request takes the next sequence number, and says which answers it still waits for', () => {
+  it('gives each write the next sequence number and reports the first unanswered one', () => {
     const client = ready();
     expect(sequencesIn(client.propose())).toEqual([[2, 2]]);
     expect(sequencesIn(client.propose())).toEqual([[3, 2]]);
@@ -125,7 +125,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     expect(sequencesIn(client.propose())).toEqual([[4, 3]]);
   });
 
-  it('reads go without a session, and without its bytes being touched', () => {
+  it('sends reads unchanged and without a session', () => {
     const client = new Client();
     expect(requestsIn(client.read())).toEqual([
       { to: 's1', request: life + 1, mode: 'read', body: operation },
@@ -134,14 +134,14 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     expect(client.hear('s1', ok(life + 1, result))).toEqual([{ type: 'reply', request: 1, result }]);
   });
 
-  it('asks the server beside it first when it has one, and then whoever leads', () => {
+  it('contacts the local server first, and then the leader that it learns of', () => {
     const client = new Client('s3');
     expect(requestsIn(client.read())[0]?.to).toBe('s3');
     expect(requestsIn(client.hear('s2', { request: life + 1, status: 'retry' }))[0]?.to).toBe('s2');
     expect(requestsIn(client.read())[0]?.to).toBe('s2');
   });
 
-  it('without a leader it waits a little each time, however long there is none, and asks others', () => {
+  it('retries at other servers after short, bounded delays while there is no leader', () => {
     const client = new Client();
     client.read();
     const targets = [];
@@ -153,7 +153,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     expect(new Set(targets).size).toBeGreaterThan(1);
   });
 
-  it('a request that is not answered goes to another server, with the same sequence number, later each time', () => {
+  it('resends an unanswered write to another server with the same sequence number and a growing delay', () => {
     const client = ready();
     expect(requestsIn(client.propose())[0]?.to).toBe('s1');
     const again = client.later(250);
@@ -163,7 +163,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     expect(requestsIn(client.later(250))[0]?.to).toBe('s3');
   });
 
-  it('where it has links it asks nobody without one: silence costs more than a refusal', () => {
+  it('does not contact a server to which it has no link while another is connected', () => {
     const client = new Client();
     client.step({ type: 'peerUp', now: client.nowMs, peer: 's2' });
     const targets = requestsIn(client.read()).map(({ to }) => to);
@@ -176,7 +176,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     expect(new Set(targets)).toContain('s2');
   });
 
-  it('many refusals do not make it wait longer for a server that is silent', () => {
+  it('does not increase its timeout after retry responses', () => {
     const client = new Client();
     client.read();
     for (let i = 0; i < 8; i++) {
@@ -186,21 +186,21 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     expect(requestsIn(client.later(250))).toHaveLength(1);
   });
 
-  it('a lost link to the server it asks is not waited out', () => {
+  it('resends immediately when the link to its server goes down', () => {
     const client = ready();
     client.propose();
     const effects = client.step({ type: 'peerDown', now: client.nowMs, peer: 's1' });
     expect(requestsIn(effects)).toMatchObject([{ to: 's2', request: life + 3 }]);
   });
 
-  it('an answer that comes twice is given once', () => {
+  it('ignores a duplicate response', () => {
     const client = ready();
     client.propose();
     client.hear('s1', ok(life + 3, answered(7)));
     expect(client.hear('s1', ok(life + 3, answered(7)))).toEqual([]);
   });
 
-  it('a leader’s "busy" is waited out: nothing is dropped', () => {
+  it('resends a request after a delay when the leader is busy', () => {
     const client = ready();
     client.propose();
     expect(client.hear('s1', { request: life + 3, status: 'busy' }).map(({ type }) => type)).toEqual([
@@ -209,21 +209,21 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     expect(sequencesIn(client.later(250))).toEqual([[2, 2]]);
   });
 
-  it('more requests than it may hold are refused at once: busy', () => {
+  it('refuses requests beyond its pending limit as busy', () => {
     const client = ready('z', { clientRequestsMax: 2 });
     client.propose();
     client.propose();
     expect(client.propose()).toEqual([{ type: 'refuse', request: 4, error: 'busy' }]);
   });
 
-  it('what is too large is refused at once', () => {
+  it('refuses an oversized command immediately', () => {
     const client = ready('z', { commandBytesMax: 1_024 });
     expect(client.propose(new Uint8Array(1_025))).toEqual([
       { type: 'refuse', request: 2, error: 'too-large' },
     ]);
   });
 
-  it('what is not answered in time is refused, and no longer waited for', () => {
+  it('fails a request at its deadline and stops resending it', () => {
     const client = ready('z', { requestTimeoutMs: 5_000 });
     client.propose();
     const effects = client.later(5_000);
@@ -232,7 +232,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     expect(sequencesIn(client.propose())).toEqual([[3, 3]]);
   });
 
-  it('a server that let a request run out of time is not asked next', () => {
+  it('moves to another server after a request reaches its deadline', () => {
     const client = new Client('z', { requestTimeoutMs: 5_000, retryMinMs: 1_250, retryMaxMs: 5_000 });
     const asked = [client.read(), client.later(1_250), client.later(2_500)].flatMap(requestsIn);
     expect(asked.map(({ to }) => to)).toEqual(['s1', 's2', 's3']);
@@ -240,7 +240,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     expect(requestsIn(client.read())[0]?.to).not.toBe('s3');
   });
 
-  it('requests beyond a few messages gather, and go together with the next answer', () => {
+  it('batches requests beyond the in-flight window and sends them when a response arrives', () => {
     const client = ready();
     const counts = Array.from({ length: 10 }, () => requestsIn(client.propose()).length);
     expect(counts).toEqual([1, 1, 1, 1, 0, 0, 0, 0, 0, 0]);
@@ -249,7 +249,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     expect(requestsIn(effects)).toHaveLength(6);
   });
 
-  it('an expired session: what was sent is of unknown fate, the rest goes into a new session', () => {
+  it('fails sent commands when the session expires, and moves unsent ones to a new session', () => {
     const client = ready();
     for (let i = 0; i < 6; i++) client.propose();
     const effects = client.hear('s1', ok(life + 3, expired));
@@ -257,7 +257,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
       [2, 5, 4, 3].map((request) => ({ type: 'refuse', request, error: 'session-expired' })),
     );
     const [opening] = requestsIn(effects);
-    if (opening === undefined) throw new Error('a new session is asked for');
+    if (opening === undefined) throw new Error('the client did not open a new session');
     expect(decodeLogCommand(opening.body)).toMatchObject({ kind: 'openSession' });
     expect(sequencesIn(client.hear('s1', ok(opening.request, opened)))).toEqual([
       [1, 1],
@@ -265,7 +265,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     ]);
   });
 
-  it('an answer of a node that is no voter is nobody’s answer', () => {
+  it('ignores a response from a non-voter', () => {
     const client = ready();
     client.propose();
     const responses = [ok(life + 3, answered(7))];
@@ -277,7 +277,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     ]);
   });
 
-  it('a voter beside the client may answer it', () => {
+  it('accepts a response from the voter on its own node', () => {
     const client = new Client('s3');
     client.read();
     const message: RaftMessage = {
@@ -291,7 +291,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     ]);
   });
 
-  it('bytes that no store answers with are refused, and harm nobody', () => {
+  it('reports bad-command for a malformed result', () => {
     const client = ready();
     client.propose();
     expect(client.hear('s1', ok(life + 3, Uint8Array.of(0xc1)))).toEqual([
@@ -300,7 +300,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
   });
 });
 
-describe('servers and their clients', () => {
+describe('client requests at a Raft server', () => {
   const message = (hops: number): ClientRequests => ({
     type: 'clientRequests',
     client: 'z',
@@ -323,14 +323,14 @@ describe('servers and their clients', () => {
     round: 0,
   } as const;
 
-  it('a follower passes requests on to the leader it knows, and says how often that was done', () => {
+  it('a follower forwards requests to the leader and increments the hop count', () => {
     const state = server();
     deliver(state, 'd', heartbeat);
     expect(sent(deliver(state, 'z', message(0)))).toEqual([{ to: 'd', message: message(1) }]);
     expect(sent(deliver(state, 'c', message(2)))).toEqual([retry('d')]);
   });
 
-  it('a follower without a leader, or without a link to it, says so', () => {
+  it('a follower responds with retry if it has no leader or no link to it', () => {
     const state = server();
     expect(sent(deliver(state, 'z', message(0)))).toEqual([retry(null)]);
     deliver(state, 'd', heartbeat);
@@ -338,7 +338,7 @@ describe('servers and their clients', () => {
     expect(sent(deliver(state, 'z', message(0)))).toEqual([retry(null)]);
   });
 
-  it('a leader takes no more than it may hold: the rest is told to come again', () => {
+  it('a leader responds busy to requests beyond its pending limit', () => {
     const state = lead(server({}, { pendingRequestsMax: 64 }));
     const requests = Array.from({ length: 34 }, (_, i) => ({
       request: i + 1,
@@ -363,7 +363,7 @@ describe('servers and their clients', () => {
     expect(state.log.entries).toHaveLength(33);
   });
 
-  it('a leader lets no more bytes gather in its log than it may without their being committed: busy, nothing is lost', () => {
+  it('a leader responds busy at its uncommitted byte limit, and accepts the write after a commit', () => {
     const state = lead(server({}, { uncommittedBytesMax: 1_024 }));
     for (const from of ['b', 'c']) deliver(state, from, { ...accepted, matchIndex: 1 });
     const ask = (request: number) => {
@@ -381,7 +381,7 @@ describe('servers and their clients', () => {
     expect(ask(3)).toEqual([]);
   });
 
-  it('a leader cuts large answers into messages that frames can carry, each in order and none left out', () => {
+  it('a leader splits large responses into messages that fit in a frame, in order', () => {
     const state = lead(server());
     deliver(state, 'b', { ...accepted, matchIndex: 1 });
     deliver(state, 'c', { ...accepted, matchIndex: 1 });
@@ -410,7 +410,7 @@ describe('servers and their clients', () => {
 });
 
 describe('exactly once', () => {
-  it('a command whose leader crashed before it could answer is carried out once, and answered by the next leader', () => {
+  it('executes a command once when its leader crashes before responding and the client retries', () => {
     const stores = new Map<string, Store>();
     const cluster = new TestCluster(3);
     cluster.execute = (node, index, command) => {
@@ -420,7 +420,7 @@ describe('exactly once', () => {
       return used.apply(index, command);
     };
     const client = new Client();
-    /** Carries the client's messages to servers and back, as long as there are any. */
+    /** Relays messages between the client and the servers until none are left. */
     const carry = (effects: readonly Effect<RaftMessage>[], hearsAnswers = true): Effect<RaftMessage>[] => {
       const seen: Effect<RaftMessage>[] = [];
       let current = effects;
@@ -439,7 +439,7 @@ describe('exactly once', () => {
     cluster.elect('s1');
     const put = (value: number) => encodeOperation({ op: 'put', path: '/a', value });
     expect(carry(client.propose(put(1))).some(({ type }) => type === 'reply')).toBe(true);
-    // It is committed everywhere; the leader dies with the answer.
+    // The command commits everywhere, but the leader crashes before its response is delivered.
     carry(client.propose(put(2)), false);
     cluster.crash('s1');
     cluster.elect('s2');

@@ -39,15 +39,18 @@ import {
 
 const incarnationKey = 'incarnation';
 const incarnationWrite: WriteId = 1;
-/** Room for each life's request numbers, within the whole numbers that are exact. */
+/** Number of request ids reserved for each incarnation. */
 const requestsPerLife = 2 ** 32;
 /**
- * Messages that may be unanswered before further requests wait to go together: what makes batches of a tab's requests
- * without delaying a single one.
+ * Maximum number of unanswered request messages. Further requests wait and are batched, while a lone request
+ * is never delayed.
  */
 const batchesMax = 4;
 
-/** Finds the leader, and repeats requests until they are answered, each carried out once. Runs on every tab of the run. */
+/**
+ * The client Process of the leader-based protocols, which runs on every node. It finds the leader and retries
+ * requests, using a session so that each is executed at most once.
+ */
 export const leaderClient: Process<ClientState, ClientMessage, LeaderClientOptions> = {
   create,
   step,
@@ -125,11 +128,12 @@ function onDeliver(step: Step, from: NodeId, message: ClientMessage): void {
   const { state } = step;
   const { leader } = message;
   const { leader: former } = state;
-  // It may have no vote.
+  // The local server may be a non-voter, so it is not necessarily in `servers`.
   if (from === state.self) state.isBesideServer = true;
-  // Where a server that was believed to lead says that nobody does, it leads no more.
+  // Forget the presumed leader if that server itself reports that there is no leader.
   if (leader === null ? state.leader === from : state.servers.includes(leader)) state.leader = leader;
-  // The server beside this client tells each new leader once. From others, old news could have the same asked again and again.
+  // Resend only for the local server, which announces each leader once. Stale announcements from others could
+  // cause endless resends.
   if (from === state.self && message.responses.length === 0 && state.leader !== former)
     askAgain(step, state.requests);
   if (message.responses.length === 0) onNudge(step);
@@ -156,7 +160,7 @@ function add(
   if (operation.length > options.commandBytesMax) return refuse(step, request, 'too-large');
   if (isFull(state, quotaOf({ action: null, operation }))) return refuse(step, request, 'busy');
   if (mode === 'write' && state.session === null && !state.opening) openSession(step);
-  // Nothing was asked for but a session.
+  // An empty operation only opens a session.
   if (operation.length === 0) {
     step.effects.push({ type: 'reply', request, result: operation });
     return;
@@ -180,7 +184,10 @@ function quotaOf({ action, operation }: Pick<Request, 'action' | 'operation'>): 
   return isClaim(operation) ? 'claim' : 'command';
 }
 
-/** The client's own requests, such as renewals, are not counted. */
+/**
+ * Returns whether the user's pending requests of this kind have reached the limit. The client's own requests,
+ * such as renewals, are not counted.
+ */
 function isFull({ requests, options }: ClientState, quota: Quota): boolean {
   const counted = requests.filter((each) => each.request !== null && quotaOf(each) === quota);
   return counted.length >= options.clientRequestsMax;
@@ -194,7 +201,8 @@ function isDue({ now }: Step, { batch, resendAt }: Request): boolean {
 function sendCommands(step: Step): void {
   const { state } = step;
   if (state.batches.length >= batchesMax) return;
-  // The store keeps `answersMax` answers from the first unanswered command on, and ends a session that needs more.
+  // The store retains at most `maxCachedAnswers` results from the first unanswered command onwards, and ends a
+  // session that needs more.
   let sequencesLeft = state.session === null ? 0 : firstUnanswered(state) + answersMax - state.nextSequence;
   const waiting = state.requests.filter(
     (request) =>
@@ -244,7 +252,10 @@ function sendControls(step: Step): void {
   }
 }
 
-/** Waits for no other request: the server that answers it may be cut off from the leader. */
+/**
+ * Sends a local read immediately and outside the window, because its server can answer even when the leader
+ * is unreachable.
+ */
 function sendLocalRead(step: Step, read: Request): void {
   const { state } = step;
   markSent(step, read, state.nextBatch++);
@@ -287,10 +298,11 @@ function target(state: ClientState): NodeId {
 function onResponse(step: Step, response: ClientResponse, applied: Index): void {
   const { state } = step;
   const request = state.requests.find(({ id }) => id === response.request);
-  // An answer to an earlier copy, or to a request that was given up.
+  // The response is a duplicate, or its request has been abandoned.
   if (request === undefined) return;
   if (response.status === 'refused') {
-    // Administrators alone are refused. The opening of a session is asked for again: commands wait for it.
+    // Only control requests can be refused. Keep retrying the client's own requests, because commands wait
+    // for the session.
     if (request.request === null) return;
     remove(state, request);
     return refuse(step, request.request, response.reason);
@@ -304,10 +316,13 @@ function onResponse(step: Step, response: ClientResponse, applied: Index): void 
   else reply(step, request, response.result);
 }
 
-/** Attempts that may follow a hint at once: beliefs about who leads may go in a circle. */
+/** Maximum number of attempts that follow a leader hint without delay. Hints can form a cycle. */
 const promptAttemptsMax = 4;
 
-/** Not taken: again at once where a leader is known, else after a short while, since an election does not take long. */
+/**
+ * Schedules a request that got `retry` or `busy` to be resent: immediately if a leader is known, otherwise
+ * after a short delay.
+ */
 function sendLater(step: Step, request: Request, status: 'retry' | 'busy'): void {
   const { state, now } = step;
   if (request.batch === 0) return;
@@ -320,19 +335,19 @@ function sendLater(step: Step, request: Request, status: 'retry' | 'busy'): void
   wake(step, request.resendAt);
 }
 
-/** Gives up what has waited too long, and asks another server about what has not been answered in time. */
+/** Fails the requests that have reached their deadline, and retries unanswered ones at another server. */
 function onRetryTimeout(step: Step): void {
   const { state, now } = step;
   state.wakeAt = null;
   for (const request of state.requests)
     if (request.mode === 'localRead' && request.resendAt <= now) askLeaderInstead(request);
-  // A request may be given up before it is ever sent again: its silence says as much.
-  // A leader may work long on what an administrator wants: commands find out sooner whether it is there.
+  // Reaching a deadline also counts as a timeout. Control requests can legitimately take long, so judge the
+  // server by commands if there are any.
   const commands = state.requests.filter(({ action }) => action === null);
   const isSilent = (commands.length > 0 ? commands : state.requests).some(
     ({ batch, resendAt, deadlineAt }) => batch !== 0 && Math.min(resendAt, deadlineAt) <= now,
   );
-  // Commands before the opening of their session, which goes on for those that are left.
+  // Iterate in reverse, so that commands expire before the request that opens their session.
   for (const request of state.requests.filter(({ deadlineAt }) => deadlineAt <= now).reverse()) {
     if (isStillWanted(state, request)) request.deadlineAt = now + state.options.requestTimeoutMs;
     else giveUp(step, request, 'timeout');
@@ -348,16 +363,16 @@ function onRetryTimeout(step: Step): void {
 }
 
 /**
- * Commands that came later than the attempt to open a session still wait for it. It goes on as the same request: where an answer takes longer than
- * a command may, each new attempt would be given up as well.
+ * Returns whether a session-opening request should outlive its deadline because writes still wait for it. A
+ * new request could time out in the same way, for ever.
  */
 function isStillWanted(state: ClientState, request: Request): boolean {
   return request.mode === 'openSession' && state.requests.some(({ mode }) => mode === 'write');
 }
 
 /**
- * The server that does not answer may be cut off: the belief that it leads is given up as well. The next one follows whoever was asked last without
- * such a belief: else one that names a leader which is out of reach would be asked again and again.
+ * Forgets the presumed leader and selects the next server in the rotation. Advancing the rotation avoids
+ * repeatedly asking a server that redirects to an unreachable leader.
  */
 function turnToNext(state: ClientState): void {
   const servers = askable(state);
@@ -368,7 +383,7 @@ function turnToNext(state: ClientState): void {
   state.leader = null;
 }
 
-/** Requests on their way there are lost with the link, so the next server is asked at once. */
+/** Resends in-flight requests to the next server immediately if the link to the current one goes down. */
 function onPeerDown(step: Step, peer: NodeId): void {
   const { state } = step;
   const wasAsked = target(state) === peer;
@@ -384,7 +399,7 @@ function onPeerDown(step: Step, peer: NodeId): void {
 
 function sleepUntilNext(step: Step): void {
   for (const { deadlineAt, resendAt } of step.state.requests) {
-    // A request that is due already waits for room among the messages on their way, not for time.
+    // A request that is already due is waiting for space in the window, so only its deadline needs a timer.
     wake(step, resendAt > step.now ? Math.min(deadlineAt, resendAt) : deadlineAt);
   }
 }

@@ -1,14 +1,20 @@
 import type { Index, Reign } from '../../core/index.js';
 
-/** Names a configuration by its entry's term and index; 0 and 0 is the one that the run began with. */
+/**
+ * Identifies a configuration by the term and index of its log entry. The initial configuration has term 0 and
+ * index 0.
+ */
 export type ConfigurationId = { readonly term: Reign; readonly index: Index };
 
 export const firstConfiguration: ConfigurationId = { term: 0, index: 0 };
 
-/** Of two entries the one of the later term is the newer, as of two logs (Raft, 5.4.1): an older one may have been cut since. */
+/**
+ * Returns whether configuration `a` is newer than `b`. As for logs (Raft, section 5.4.1), the term is
+ * compared before the index.
+ */
 export function isNewer(a: ConfigurationId, b: ConfigurationId): boolean {
   return a.term > b.term || (a.term === b.term && a.index > b.index);
 }
 
-/** The largest number of voters, of learners, and of either side of a joint configuration. */
+/** Maximum number of voters, of learners, and of voters in each half of a joint configuration. */
 export const votersMax = 9;

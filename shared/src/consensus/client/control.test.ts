@@ -8,7 +8,7 @@ import type { ClientMessage, ClientResponse } from './messages.js';
 const voters = ['s1', 's2', 's3'];
 const first = { term: 0, index: 0 };
 
-/** A client on `z`, which is no server. */
+/** Drives a client Process on node `z`, which is not a server. */
 class Client {
   readonly state: ClientState;
   nowMs = 1_000;
@@ -54,7 +54,7 @@ function asked(effects: readonly Effect<ClientMessage>[]): { readonly to: string
   );
 }
 
-/** What a disk holds after these effects. */
+/** Returns the values that the effects write to disk. */
 function heldAfter(effects: readonly Effect<ClientMessage>[]): { readonly [key: string]: unknown } {
   const ops = effects.flatMap((effect) => (effect.type === 'persist' ? effect.ops : []));
   return Object.fromEntries(ops.flatMap((op) => (op.kind === 'set' ? [[op.key, op.value]] : [])));
@@ -62,8 +62,8 @@ function heldAfter(effects: readonly Effect<ClientMessage>[]): { readonly [key: 
 
 const action: ControlAction = { kind: 'reconfigure', voters: ['s1', 's4'] };
 
-describe('an administrator’s request', () => {
-  it('goes to a server without a session, and its user hears when it is done', () => {
+describe('a control request', () => {
+  it('is sent without a session and replied to when it completes', () => {
     const client = new Client();
     const [sent] = client.control(action, 9).filter(({ type }) => type === 'send');
     expect(sent).toMatchObject({
@@ -77,7 +77,7 @@ describe('an administrator’s request', () => {
     ]);
   });
 
-  it('is asked again, under the same number, until it is answered: asking twice is asking once', () => {
+  it('is resent with the same id until it is answered', () => {
     const client = new Client();
     const [before] = asked(client.control(action));
     const [after] = asked(client.later(1_000));
@@ -95,23 +95,23 @@ describe('an administrator’s request', () => {
     ]);
   });
 
-  it('is given up in time', () => {
+  it('fails at its deadline', () => {
     const client = new Client({ requestTimeoutMs: 5_000 });
     client.control(action, 9);
     expect(client.later(5_000)).toContainEqual({ type: 'refuse', request: 9, error: 'timeout' });
   });
 
   it.each([
-    ['nobody', []],
-    ['somebody twice', ['s1', 's1']],
-    ['more than may vote', Array.from({ length: 10 }, (_, i) => `s${i}`)],
-    ['who has no name', ['']],
-  ])('of %s as the voters is refused at once', (_what, nodes) => {
+    ['an empty voter list', []],
+    ['a duplicate voter', ['s1', 's1']],
+    ['too many voters', Array.from({ length: 10 }, (_, i) => `s${i}`)],
+    ['an empty voter id', ['']],
+  ])('is refused immediately if it has %s', (_what, nodes) => {
     const effects = new Client().control({ kind: 'reconfigure', voters: nodes }, 9);
     expect(effects).toEqual([{ type: 'refuse', request: 9, error: 'bad-voters' }]);
   });
 
-  it('holds up no command, and goes alone', () => {
+  it('is sent in its own message and does not delay commands', () => {
     const client = new Client();
     client.step({ type: 'read', now: 1_000, request: 1, operation: Uint8Array.of(1) });
     expect(asked(client.control(action, 2))).toHaveLength(1);
@@ -119,7 +119,7 @@ describe('an administrator’s request', () => {
     expect(effects).toMatchObject([{ type: 'send', message: { type: 'clientRequests' } }]);
   });
 
-  it('says nothing of its leader by waiting long: commands go on to that one', () => {
+  it('does not make the client abandon the leader by taking a long time', () => {
     const client = new Client();
     const [sent] = asked(client.control(action));
     client.answer('s1', { request: sent?.id ?? 0, status: 'retry' }, 's3');
@@ -136,7 +136,7 @@ describe('an administrator’s request', () => {
     }
   });
 
-  it.each([1, 8])('takes no room of commands while it waits for a node, where %d may wait', (most) => {
+  it.each([1, 8])('does not count against the command limit of %d', (most) => {
     const client = new Client({ clientRequestsMax: most });
     for (let request = 1; request <= most; request += 1) client.control(action, request);
     expect(client.control(action, 98)).toEqual([{ type: 'refuse', request: 98, error: 'busy' }]);
@@ -145,7 +145,7 @@ describe('an administrator’s request', () => {
   });
 });
 
-it('a leader that is out of reach is not asked for ever, though the server beside the client names it each time', () => {
+it('tries all servers even if the local server keeps naming an unreachable leader', () => {
   const client = new Client();
   for (const peer of voters) client.step({ type: 'peerUp', now: client.nowMs, peer });
   const to = new Set<string>();
@@ -162,14 +162,14 @@ it('a leader that is out of reach is not asked for ever, though the server besid
   expect(to).toEqual(new Set(['z', ...voters]));
 });
 
-describe('a client whose cluster has got other voters (dissertation 6.1)', () => {
+describe('a client after a change of voters (dissertation 6.1)', () => {
   const servers = (term: number, index: number, ...nodes: string[]): ClientMessage => ({
     type: 'clusterServers',
     configuration: { term, index },
     servers: nodes,
   });
 
-  it('asks and believes the servers that it is told of, and remembers them', () => {
+  it('persists the announced servers and then talks only to them', () => {
     const client = new Client();
     const effects = client.hear('s2', servers(1, 7, 's4', 's5'));
     const ops = [{ key: 'servers' }, { key: 'former', value: ['s1', 's2', 's3'] }];
@@ -186,7 +186,7 @@ describe('a client whose cluster has got other voters (dissertation 6.1)', () =>
     ]);
   });
 
-  it('asks who served before where it reaches nobody else, and learns who serves now', () => {
+  it('asks a former server for the current servers when none is reachable', () => {
     const away = new Client({}, heldAfter(new Client().hear('s2', servers(1, 7, 's3'))));
     away.step({ type: 'peerUp', now: away.nowMs, peer: 's1' });
     const to = [asked(away.control(action)), asked(away.later(1_000)), asked(away.later(2_000))].flat();
@@ -196,7 +196,7 @@ describe('a client whose cluster has got other voters (dissertation 6.1)', () =>
     expect(away.state.servers).toEqual(['s1', 's2', 's4']);
   });
 
-  it('asks them, too, where it is beside the only server that it reaches', () => {
+  it('also asks former servers when the only reachable server is the local one', () => {
     const client = new Client();
     client.hear('s2', servers(1, 7, 'z', 's3'));
     client.step({ type: 'peerUp', now: client.nowMs, peer: 's1' });
@@ -204,7 +204,7 @@ describe('a client whose cluster has got other voters (dissertation 6.1)', () =>
     expect(new Set(to.map((each) => each.to))).toEqual(new Set(['z', 's1']));
   });
 
-  it('asks nobody else where it is beside the only server', () => {
+  it('contacts only the local server when that is the only voter', () => {
     const client = new Client();
     for (const peer of ['s1', 's2', 's3']) client.step({ type: 'peerUp', now: client.nowMs, peer });
     client.hear('s2', servers(1, 7, 'z'));
@@ -212,7 +212,7 @@ describe('a client whose cluster has got other voters (dissertation 6.1)', () =>
     expect(new Set(to.map((each) => each.to))).toEqual(new Set(['z']));
   });
 
-  it('believes of those that served before no more than that, and only then', () => {
+  it('ignores former servers while a current server is reachable', () => {
     const client = new Client();
     client.hear('s2', servers(1, 7, 's3'));
     for (const peer of ['s1', 's3']) client.step({ type: 'peerUp', now: client.nowMs, peer });
@@ -224,7 +224,7 @@ describe('a client whose cluster has got other voters (dissertation 6.1)', () =>
     );
   });
 
-  it('goes on believing in its leader as long as that one serves', () => {
+  it('keeps its presumed leader only while that node is a voter', () => {
     const client = new Client();
     const leaderAfter = (message: ClientMessage): string | null => {
       client.hear('s2', message);
@@ -235,7 +235,7 @@ describe('a client whose cluster has got other voters (dissertation 6.1)', () =>
     expect(leaderAfter(servers(1, 8, 's1', 's3'))).toBeNull();
   });
 
-  it('does not go back to an older configuration, nor believe who is nobody to it', () => {
+  it('ignores older configurations and announcements from unknown nodes', () => {
     const client = new Client();
     client.hear('s2', servers(2, 7, 's4', 's5'));
     client.hear('s4', servers(1, 9, 's8'));
@@ -243,7 +243,7 @@ describe('a client whose cluster has got other voters (dissertation 6.1)', () =>
     expect(client.state.servers).toEqual(['s4', 's5']);
   });
 
-  it('gives up its belief in a leader that says that nobody leads', () => {
+  it('forgets its presumed leader when that server reports no leader', () => {
     const client = new Client();
     const [sent] = asked(client.control(action));
     client.answer('s1', { request: sent?.id ?? 0, status: 'retry' });

@@ -1,7 +1,7 @@
 import type { MessageInfo } from '../../core/index.js';
 import type { ClientMessage } from './messages.js';
 
-/** What the screen shows of a message. */
+/** Summarises a client message for display. */
 export function describeClientMessage(message: ClientMessage): MessageInfo {
   switch (message.type) {
     case 'clientRequests': {

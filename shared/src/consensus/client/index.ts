@@ -1,4 +1,4 @@
-/** The public face of this folder: clients of protocols whose servers have a leader. */
+/** The client of the leader-based protocols, and the server-side helpers that handle its requests. */
 export * from './admission.js';
 export * from './answers.js';
 export { leaderClient } from './client.js';

@@ -12,7 +12,7 @@ type Client = Solo<ClientState, ClientMessage>;
 const get = encodeOperation({ op: 'get', path: '/x' });
 const result = new Uint8Array();
 
-/** A client whose run answers reads locally; `a` has a server beside it, `z` has none. */
+/** Creates a client with local reads enabled. Node `a` also runs a server, and node `z` does not. */
 function client(self: string, ...linked: readonly string[]): Client {
   const solo = new Solo<ClientState, ClientMessage>(leaderClient, {
     self,
@@ -26,7 +26,10 @@ let requests = 0;
 const read = (of: Client, operation = get): Effect<ClientMessage>[] =>
   of.step({ type: 'read', request: ++requests, operation });
 
-/** Whom it asks for how much: `a 5` for a read that needs what is in the log up to 5, `a` for one of the leader's. */
+/**
+ * Formats each sent read as its target: `a 5` is a local read that needs index 5, and `a` is a read for the
+ * leader.
+ */
 const asked = (effects: readonly Effect<ClientMessage>[]): readonly string[] =>
   sent(effects).flatMap(([to, message]) =>
     message.type === 'clientRequests' ? [`${to} ${message.seen ?? ''}`.trim()] : [],
@@ -39,8 +42,8 @@ function answer(of: Client, from: string, applied: number, given: Uint8Array | '
   return of.deliver(from, { type: 'clientResponses', leader: 'b', applied, responses: [response] });
 }
 
-describe('a client whose reads may be old', () => {
-  test('asks the leader first, and from then on the server beside it, for no less than it has seen', () => {
+describe('a client with local reads', () => {
+  test('sends its first read to the leader and later ones to the local server with the index it has seen', () => {
     const a = client('a', 'b', 'c');
     expect(asked(read(a))).toEqual(['a']);
     answer(a, 'b', 5);
@@ -49,7 +52,7 @@ describe('a client whose reads may be old', () => {
     expect(asked(read(a))).toEqual(['a 7']);
   });
 
-  test('has seen what it has written', () => {
+  test('requires local reads to reflect its own writes', () => {
     const a = client('a', 'b', 'c');
     read(a);
     answer(a, 'b', 5);
@@ -59,7 +62,7 @@ describe('a client whose reads may be old', () => {
     expect(asked(read(a))).toEqual(['a 8']);
   });
 
-  test('asks the leader where that server lacks what the client has seen, or is silent', () => {
+  test('falls back to the leader if the local server is behind or does not respond', () => {
     const a = client('a', 'b', 'c');
     read(a);
     answer(a, 'b', 5);
@@ -108,24 +111,24 @@ describe('a client whose reads may be old', () => {
     expect(asked(read(a))).toEqual(['b']);
   });
 
-  test('asks the leader for a sync', () => {
+  test('sends sync to the leader', () => {
     const a = client('a', 'b', 'c');
     read(a);
     answer(a, 'b', 5);
     expect(asked(read(a, encodeOperation({ op: 'sync', path: '/' })))).toEqual(['b']);
   });
 
-  test('stays with one server that it can reach where there is none beside it', () => {
+  test('uses one reachable server for local reads if its own node has none', () => {
     const z = client('z', 'c');
     read(z);
     answer(z, 'c', 5);
     expect(asked(read(z))).toEqual(['c 5']);
-    // Its own tab has come to have one.
+    // The client's own node now runs a server.
     z.deliver('z', { type: 'clientResponses', leader: 'b', applied: 9, responses: [] });
     expect(asked(read(z))).toEqual(['z 5']);
   });
 
-  test('does not wait for commands that nobody answers', () => {
+  test('sends local reads while writes are still unanswered', () => {
     const a = client('a', 'b', 'c');
     read(a);
     answer(a, 'b', 5);

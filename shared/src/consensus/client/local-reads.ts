@@ -3,8 +3,9 @@ import { readOperation } from '../../store/index.js';
 import type { ClientState, Request } from './client-state.js';
 
 /**
- * Local reads (ZooKeeper's): any server answers, from what it has applied. That may be old, but it shows all that this client was ever
- * answered. To know how far that is, a client asks the leader first: so what the same tab saw in an earlier life counts as well.
+ * Chooses between a read at the leader and a ZooKeeper-style local read. A local read may be stale, but
+ * reflects everything that this client has seen. The first read and `sync` go to the leader, which also
+ * covers what earlier incarnations saw.
  */
 export function modeOfRead({ options, seen }: ClientState, operation: Uint8Array): 'read' | 'localRead' {
   return options.localReads === true && seen > 0 && readOperation(operation)?.op !== 'sync'
@@ -12,14 +13,19 @@ export function modeOfRead({ options, seen }: ClientState, operation: Uint8Array
     : 'read';
 }
 
-/** The server in this tab, or else one that stays the same: clients spread over all. */
+/**
+ * Returns the server for local reads: the one on this node, or else a reachable one chosen by the client's
+ * seed to spread the load.
+ */
 export function nearestServer({ self, seed, servers, linked, isBesideServer }: ClientState): NodeId {
   if (isBesideServer) return self;
   const reachable = servers.filter((server) => linked.includes(server));
   return reachable[seed % reachable.length] ?? self;
 }
 
-/** The server that was asked lacks what this client has seen, or is silent: the leader answers. */
+/**
+ * Converts a local read into a read at the leader, after its server was too far behind or did not respond.
+ */
 export function askLeaderInstead(request: Request): void {
   request.mode = 'read';
   request.batch = 0;

@@ -54,11 +54,11 @@ test.each<ClientMessage>([
   responses,
   { ...responses, leader: 's1' },
   servers,
-])('a message is read as it was written: $type', (message) => {
+])('parses a valid $type message unchanged', (message) => {
   expect(parse(message)).toEqual(message);
 });
 
-test('the largest command that options allow is taken', () => {
+test('accepts a command of the maximum size', () => {
   const body = new Uint8Array(commandBytesLimit);
   expect(parse({ ...requests, requests: [{ ...request, body }] }).type).toBe('clientRequests');
 });
@@ -71,27 +71,27 @@ test.each<[string, unknown]>([
     'a command that is too large',
     { ...requests, requests: [{ ...request, body: new Uint8Array(commandBytesLimit + 1) }] },
   ],
-  ['a request of another kind', { ...requests, requests: [{ ...request, mode: 'open' }] }],
+  ['an unknown request mode', { ...requests, requests: [{ ...request, mode: 'open' }] }],
   ['too many requests', { ...requests, requests: many(request) }],
   ['no requests', { ...requests, requests: [] }],
   ['too many hops', { ...requests, hops: hopsMax + 1 }],
-  ['a field more', { ...requests, more: 1 }],
+  ['an extra field in a request batch', { ...requests, more: 1 }],
   ['an unknown action', { ...control, action: { kind: 'stop' } }],
-  ['a voter twice', { ...control, action: { kind: 'reconfigure', voters: ['s1', 's1'] } }],
+  ['a duplicate voter', { ...control, action: { kind: 'reconfigure', voters: ['s1', 's1'] } }],
   ['no voters', { ...control, action: { kind: 'reconfigure', voters: [] } }],
   ['too many voters', { ...control, action: { kind: 'reconfigure', voters: [...voters, 'one'] } }],
-  ['an heir without a name', { ...control, action: { kind: 'transferLeadership' } }],
-  ['a field more in an administrator’s request', { ...control, more: 1 }],
-  ['an answer without its result', { ...responses, responses: [{ request: 1, status: 'ok' }] }],
+  ['a leadership transfer without a target', { ...control, action: { kind: 'transferLeadership' } }],
+  ['an extra field in a control request', { ...control, more: 1 }],
+  ['an ok response without a result', { ...responses, responses: [{ request: 1, status: 'ok' }] }],
   ['a refusal without a reason', { ...responses, responses: [{ request: 1, status: 'refused' }] }],
-  ['too many answers', { ...responses, responses: many(responses.responses[1]) }],
-  ['a field more in an answer', { ...responses, more: 1 }],
+  ['too many responses', { ...responses, responses: many(responses.responses[1]) }],
+  ['an extra field in a response batch', { ...responses, more: 1 }],
   ['no servers', { ...servers, servers: [] }],
-])('%s is refused', (_what, message) => {
+])('rejects %s', (_what, message) => {
   expect(() => parse(message)).toThrow(MessageError);
 });
 
-test('a client’s waits are drawn over all that is allowed, the first no longer than the last', () => {
+test('validates the retry options and samples them across their whole range', () => {
   const defaults = Object.fromEntries(
     Object.entries(clientOptions).map(([name, { byDefault }]) => [name, byDefault]),
   ) as ClientOptions;
@@ -101,7 +101,7 @@ test('a client’s waits are drawn over all that is allowed, the first no longer
   );
   expect(() => checkClientOptions({ ...defaults, requestTimeoutMs: 5_000 })).not.toThrow();
   expect(() => checkClientOptions({ ...defaults, requestTimeoutMs: 5_000, retryMinMs: 1_251 })).toThrow(
-    'requestTimeoutMs must be four times retryMinMs',
+    'requestTimeoutMs must be at least four times retryMinMs',
   );
   const random = seedRandom(1, 'options');
   const drawn = Array.from({ length: 300 }, () => drawClientOptions(random));
@@ -120,27 +120,27 @@ test('a client’s waits are drawn over all that is allowed, the first no longer
 
 test.each<[string, boolean, readonly Uint8Array[]]>([
   ['its own commands', true, [encodeOpenSession('z', ''), commandOf('z')]],
-  ['what is no command, and changes nothing', true, [Uint8Array.of(0xc1), operation]],
-  ['a command in another one’s session', false, [commandOf('z'), commandOf('y')]],
-  ['a session for another one', false, [encodeOpenSession('y', '')]],
-])('a client may have in the log: %s: %s', (_what, isTaken, bodies) => {
+  ['bytes that are not a session command', true, [Uint8Array.of(0xc1), operation]],
+  ['a command in another client’s session', false, [commandOf('z'), commandOf('y')]],
+  ['a session opened for another client', false, [encodeOpenSession('y', '')]],
+])('a client submits %s (authorised: %s)', (_what, isTaken, bodies) => {
   const asked = bodies.map((body, number) => ({ request: number, mode: 'write' as const, body }));
   const message = { type: 'clientRequests', client: 'z', hops: 0, configuration, requests: asked } as const;
   expect(mayAsk('z', message, voters)).toBe(isTaken);
 });
 
 test.each<[string, string, number, boolean]>([
-  ['a client, in its own name', 'z', 0, true],
-  ['a client, in another one’s name', 'y', 0, false],
-  ['a server that passes it on', 's1', 1, true],
-  ['a server that asks in a client’s name', 's1', 0, false],
-  ['a client that claims to pass it on', 'y', 1, false],
-  ['a client that claims to pass on its own', 'z', 1, false],
-])('who may bring a request of z: %s', (_what, from, hops, isTaken) => {
+  ['the client itself', 'z', 0, true],
+  ['another client', 'y', 0, false],
+  ['a server that forwards it', 's1', 1, true],
+  ['a server that poses as the client', 's1', 0, false],
+  ['another client that claims to forward it', 'y', 1, false],
+  ['the client itself with a non-zero hop count', 'z', 1, false],
+])('checks the sender of a client’s request when it is %s', (_what, from, hops, isTaken) => {
   for (const message of [requests, control]) expect(mayAsk(from, { ...message, hops }, voters)).toBe(isTaken);
 });
 
-test('a claim that a session is over is no command, and may be a read, which no store carries out', () => {
+test('allows a session expiry claim in claim or read mode, but not as a write', () => {
   const operation = encodeClaim({ session: 1, lastUse: 1 });
   const body = encodeEnvelope({ client: 'z', session: 1, sequence: 1, firstUnanswered: 1, operation });
   const asking = (mode: 'write' | 'read' | 'claim') =>

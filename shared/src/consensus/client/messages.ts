@@ -11,8 +11,8 @@ import { isOwnCommand } from '../../store/index.js';
 import { type ConfigurationId, votersMax } from './configuration-id.js';
 
 /**
- * A write is an envelope of the store's sessions, a read an operation to look at the store with, in an envelope where a session is to hear its
- * news. A claim is a write by which who leads says that a session's time is over.
+ * One request from a client. A `write` carries a command in a session envelope. A `read` carries a query, in
+ * an envelope if the session needs its watch events. A `claim` is the leader's write that expires a session.
  */
 export type ClientRequest = {
   readonly request: number;
@@ -20,8 +20,9 @@ export type ClientRequest = {
   readonly body: Uint8Array;
 };
 /**
- * Requests of one client, made in one go. `hops` counts the servers that have passed them on; `configuration` is the
- * newest that the client knows. With `seen` they are reads that any server may answer which has applied the log up to there.
+ * A batch of requests from one client. `hops` counts the servers that have forwarded it, and `configuration`
+ * is the latest that the client knows. If `seen` is set, these are local reads that any server may answer
+ * once it has applied that index.
  */
 export type ClientRequests = {
   readonly type: 'clientRequests';
@@ -31,7 +32,7 @@ export type ClientRequests = {
   readonly seen?: Index;
   readonly requests: readonly ClientRequest[];
 };
-/** What an administrator asks of the leader; answered like a client's request. */
+/** An administrator's request to change the voters or the leader. It is answered with a `ClientResponse`. */
 export type ControlRequest = {
   readonly type: 'controlRequest';
   readonly client: NodeId;
@@ -40,7 +41,7 @@ export type ControlRequest = {
   readonly request: number;
   readonly action: ControlAction;
 };
-/** Why an administrator's request came to nothing. */
+/** The reasons for which a leader can refuse an administrator's request. */
 export const controlRefusals = [
   'another-under-way',
   'bad-voters',
@@ -48,29 +49,40 @@ export const controlRefusals = [
   'not-transferred',
 ] as const;
 export type ControlRefusal = (typeof controlRefusals)[number];
-/** `retry`: not taken, or its fate is unknown; the same request may be sent again. `busy`: the same, and not at once. */
+/**
+ * The response to one request. `retry` means that it was not accepted or its outcome is unknown, and that it
+ * may be resent. `busy` means the same, but the client should wait first.
+ */
 export type ClientResponse =
   | { readonly request: number; readonly status: 'ok'; readonly result: Uint8Array }
   | { readonly request: number; readonly status: 'retry' | 'busy' }
   | { readonly request: number; readonly status: 'refused'; readonly reason: ControlRefusal };
-/** `applied`: how far the server had applied the log. So its answers show nothing that comes later. */
+/**
+ * A batch of responses to one client. `applied` is the server's applied index, and no result reflects a later
+ * entry.
+ */
 export type ClientResponses = {
   readonly type: 'clientResponses';
   readonly leader: NodeId | null;
   readonly applied: Index;
   readonly responses: readonly ClientResponse[];
 };
-/** To a client that knows an older configuration: who serves now, so that it knows whose answers to believe. */
+/**
+ * Informs a client with an outdated configuration of the current servers, whose responses it should accept.
+ */
 export type ClusterServers = {
   readonly type: 'clusterServers';
   readonly configuration: ConfigurationId;
   readonly servers: readonly NodeId[];
 };
 
-/** What clients and servers say to each other, whatever the servers agree by. */
+/** A message between a client and a server. All leader-based protocols share these types. */
 export type ClientMessage = ClientRequests | ControlRequest | ClientResponses | ClusterServers;
 
-/** Who may send them if the voters never change. `mayAsk` also checks in whose name a request is made. */
+/**
+ * The permitted senders of client messages in protocols with fixed voters. `isAuthorizedRequest` also checks
+ * on whose behalf a request is made.
+ */
 export const clientSenders: Senders<ClientMessage> = {
   clientRequests: 'participant',
   clientResponses: 'server',
@@ -78,16 +90,22 @@ export const clientSenders: Senders<ClientMessage> = {
   clusterServers: 'nobody',
 };
 
-/** Requests or answers in one message. */
+/** Maximum number of requests or responses in one message. */
 export const requestsPerMessageMax = 512;
-/** Bytes of commands or results in one message, unless a single one is larger: far below what a frame may carry. */
+/**
+ * Maximum bytes of commands or results in one message, unless a single one is larger. It is well below the
+ * frame limit.
+ */
 export const requestBytesPerMessageMax = 128 * 1024;
-/** How often a request may be passed on: to whom the first server believes to lead, and once more if that has changed. */
+/**
+ * Maximum number of times that a request is forwarded: once to the presumed leader, and once more if the
+ * leader has changed.
+ */
 export const hopsMax = 2;
 
 /**
- * Whether a server takes a request from this sender: a client asks in its own name alone, and only servers pass on what
- * others ask. Else anybody could have answers sent to another tab's user, who never asked, or use up the numbers of its session.
+ * Returns whether `from` may submit this request. Clients may act only for themselves, and only servers may
+ * forward. Otherwise any node could use up another client's session numbers or have responses sent to it.
  */
 export function mayAsk(
   from: NodeId,
@@ -101,21 +119,21 @@ export function mayAsk(
     message.requests.every(({ mode, body }) => isOwnCommand(client, body, mode !== 'write'))
   );
 }
-/** Of a node's id. */
+/** Maximum length of a node id. */
 export const idLengthMax = nodeIdLengthMax;
-/** The largest command that options allow, in the store's envelope. */
+/** Maximum size of a command including its session envelope, under any options. */
 export const commandBytesLimit = 257 * 1024;
 
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const bytes = v.instance(Uint8Array);
 
-/** A command in the store's envelope, as requests and logs hold it. */
+/** Validates a command with its session envelope, as it appears in requests and logs. */
 export const commandSchema = v.pipe(
   bytes,
   v.check((value) => value.length <= commandBytesLimit, 'a command is too large'),
 );
 
-/** At most as many nodes as may vote, each once. */
+/** Validates a list of at most `maxVoters` distinct node ids. */
 export const nodesSchema = v.pipe(
   v.array(NodeNameSchema),
   v.maxLength(votersMax),
@@ -132,7 +150,7 @@ const actionSchema = v.variant('kind', [
 
 const hops = v.pipe(whole, v.maxValue(hopsMax));
 
-/** By their type, for the protocol's own reader of messages. */
+/** The schemas of client messages by type, for inclusion in a protocol's message parser. */
 export const clientSchemas = {
   clientRequests: v.strictObject({
     type: v.literal('clientRequests'),

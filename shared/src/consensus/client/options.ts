@@ -1,43 +1,57 @@
 import { nextInt, OptionsError, pick, type RandomState } from '../../core/index.js';
 
-/** What a client goes by; each protocol's own options hold these. Times are in ms of the lab's clock. */
+/**
+ * The client's options, which each leader-based protocol includes in its own. Durations are in milliseconds
+ * of cluster time.
+ */
 export type ClientOptions = {
   readonly commandBytesMax: number;
-  /** Requests of one tab's users that may wait for an answer; beyond, `busy`. */
+  /** Maximum number of pending user requests per node. Further requests are refused as `busy`. */
   readonly clientRequestsMax: number;
   readonly requestTimeoutMs: number;
   readonly retryMinMs: number;
   readonly retryMaxMs: number;
 };
 
-/** Where a protocol's servers do that: any of them answers reads, which may be old. */
+/**
+ * The client's options plus `localReads`, for protocols in which any server can serve possibly stale reads.
+ */
 export type LeaderClientOptions = ClientOptions & { readonly localReads?: boolean };
 
-/** Waits between two tries: a client that asks more often floods the cluster, and one that asks less often is not answered in time. */
+/**
+ * The valid range of retry delays. Shorter ones would flood the cluster, and longer ones would miss
+ * deadlines.
+ */
 const retryMs = { min: 20, max: 5_000 } as const;
 
-/** Defaults and ranges, for `parseNamed`. */
+/** The default value and valid range of each client option. */
 export const clientOptions = {
   commandBytesMax: { byDefault: 64 * 1024, min: 1_024, max: 256 * 1024 },
-  // No host lets more of one tab's requests wait.
+  // The maximum matches the runtime's own limit on pending requests.
   clientRequestsMax: { byDefault: 1_024, min: 1, max: 4_096 },
-  // A leader's queue over slow links takes a second and more: who gave up sooner would ask again and again, and never be answered.
+  // Queueing at the leader can take over a second on slow links. With a shorter timeout, no request might
+  // ever succeed.
   requestTimeoutMs: { byDefault: 60_000, min: 5_000, max: 600_000 },
   retryMinMs: { byDefault: 250, ...retryMs },
   retryMaxMs: { byDefault: 2_000, ...retryMs },
 } as const;
 
-/** What must hold between them. Throws `OptionsError`. */
+/**
+ * Checks that the client's retry and timeout options are consistent. Throws `OptionsError` if they are not.
+ */
 export function checkClientOptions({ retryMinMs, retryMaxMs, requestTimeoutMs }: ClientOptions): void {
   if (retryMinMs > retryMaxMs) throw new OptionsError('retryMinMs must not be above retryMaxMs.');
   if (4 * retryMinMs > requestTimeoutMs) {
     throw new OptionsError(
-      'requestTimeoutMs must be four times retryMinMs at least: a client that gives up before it has asked others may never be answered.',
+      'requestTimeoutMs must be at least four times retryMinMs, so that a client can try other servers before it gives up.',
     );
   }
 }
 
-/** For one seed of the simulator: all that is allowed, short waits as often as long ones. Commands are small there, whatever their bound. */
+/**
+ * Samples client options for a simulation, with short and long delays equally likely. The command size limit
+ * is omitted, because simulated commands are small.
+ */
 export function drawClientOptions(random: RandomState): Omit<ClientOptions, 'commandBytesMax'> {
   const requestTimeoutMs = pick(random, [5_000, 10_000, 60_000]);
   const retryMinMs = nextInt(

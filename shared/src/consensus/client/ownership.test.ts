@@ -22,7 +22,7 @@ const answer = (news?: SessionNews): Answer =>
 
 let state: ClientState;
 let nowMs: number;
-/** What is on its way: `renew` and `news` are the client's own. */
+/** The requests that the client has sent, including its own renewals and polls. */
 let sent: ClientRequest[];
 
 function step(event: object): readonly Effect<ClientMessage>[] {
@@ -47,7 +47,7 @@ function textOf(effect: Effect<ClientMessage>): string {
   return notice.kind === 'fired' ? `watch ${notice.watch} fired at ${notice.index}` : notice.kind;
 }
 
-/** What the client has sent since it was last asked, by what it is. */
+/** Returns and clears the kinds of the requests sent since the last call. */
 function takeSent(): readonly string[] {
   const texts = sent.map(({ mode, body }) => {
     const command = decodeLogCommand(body);
@@ -76,7 +76,7 @@ beforeEach(() => {
   takeSent();
 });
 
-test('who owns something says a word thrice in its time, until the answer to that says that it owns nothing', () => {
+test('renews a session three times per timeout until a renewal reports no resources', () => {
   after(999);
   expect(takeSent()).toEqual([]);
   after(1);
@@ -91,7 +91,7 @@ test('who owns something says a word thrice in its time, until the answer to tha
   expect(takeSent()).toEqual([]);
 });
 
-test('it does so however long its answers take, and leaves two of them open at most', () => {
+test('keeps renewing without responses, with at most two renewals in flight', () => {
   const renewals = new Set<number>();
   for (let word = 1; word <= 5; word += 1) {
     after(1_000);
@@ -100,7 +100,7 @@ test('it does so however long its answers take, and leaves two of them open at m
   }
 });
 
-test('the late answer to a renewal takes nothing away that has come to be owned since', () => {
+test('keeps renewing when a stale renewal response arrives after a newer watch', () => {
   after(1_000);
   const [renewed] = sent;
   takeSent();
@@ -113,7 +113,7 @@ test('the late answer to a renewal takes nothing away that has come to be owned 
   expect(takeSent()).toEqual(['write renewal']);
 });
 
-test('events are told once, in order, and before the answer that brought them', () => {
+test('delivers watch events once, in order, and before the reply that carried them', () => {
   step({ type: 'read', request: 2, operation: get });
   step({ type: 'read', request: 3, operation: get });
   const [first, second] = sent;
@@ -129,7 +129,7 @@ test('events are told once, in order, and before the answer that brought them', 
   expect(hear([first, encodeAnswer(answer({ sessionMs: 0, events: two.slice(0, 1) }))])).toEqual(['reply']);
 });
 
-test('a nudge has the client ask for its news, once at a time, and once more for what came meanwhile', () => {
+test('polls for events after a notification, and once more if others arrived during the poll', () => {
   hear();
   hear();
   hear();
@@ -144,7 +144,7 @@ test('a nudge has the client ask for its news, once at a time, and once more for
   expect(takeSent()).toEqual([]);
 });
 
-test('an answer without the session’s news is not believed by who watches', () => {
+test('reissues a read whose response lacks the session envelope while it has watches', () => {
   step({ type: 'read', request: 2, operation: get });
   const [asked] = sent;
   takeSent();
@@ -152,7 +152,7 @@ test('an answer without the session’s news is not believed by who watches', ()
   expect(takeSent()).toEqual(['read']);
 });
 
-test('who has lost its session hears so, is answered its reads all the same, and owns nothing any more', () => {
+test('reports an expired session, reissues its reads without one and stops renewing', () => {
   step({ type: 'read', request: 2, operation: get });
   const [asked] = sent;
   takeSent();
@@ -165,11 +165,11 @@ test('who has lost its session hears so, is answered its reads all the same, and
   expect(takeSent()).toEqual([]);
 });
 
-test('a session whose renewal is refused is over: it is not renewed again and again', () => {
+test('treats a rejected renewal as an expired session', () => {
   after(1_000);
   const [asked] = sent;
   expect(takeSent()).toEqual(['write renewal']);
-  const refused = encodeAnswer({ kind: 'bad-command', why: 'the client has had this answer' });
+  const refused = encodeAnswer({ kind: 'bad-command', why: 'the client has already acknowledged this answer' });
   expect(hear([asked, refused])).toEqual(['session-expired']);
   expect(takeSent()).toEqual([]);
 });
@@ -191,7 +191,7 @@ function nextRenewal(afterMs = 1_000): ClientRequest | undefined {
   return request;
 }
 
-test('postpones the renewal when it sends a write, but not for a read or an answer', () => {
+test('postpones the renewal when it sends a write, but not for a read or a response', () => {
   nowMs += 100;
   const write = submit('propose', put);
   nowMs += 100;
@@ -202,7 +202,7 @@ test('postpones the renewal when it sends a write, but not for a read or an answ
   nextRenewal(1);
 });
 
-test('asks for events with every read as soon as a watch is submitted', () => {
+test('requests events with every read as soon as a watch is submitted', () => {
   hear([nextRenewal(), encodeAnswer(answer())]);
   step({ type: 'read', request: 2, operation: get });
   step({ type: 'propose', request: 3, operation: watch });
@@ -217,7 +217,7 @@ test('keeps renewing if a watch is in flight when a renewal reports that nothing
   expect(state.ownership.sessionMs).toBe(3_000);
 });
 
-test('stops renewing only on the answer to a renewal', () => {
+test('stops renewing only on the response to a renewal', () => {
   const nothingOwned = encodeAnswer(answer({ sessionMs: 0, events: [[1, 2, 3]] }));
   hear([submit('propose', put), nothingOwned]);
   after(999);
@@ -227,12 +227,12 @@ test('stops renewing only on the answer to a renewal', () => {
   expect(takeSent()).toEqual([]);
 });
 
-test('renews sooner when an answer reports a shorter timeout', () => {
+test('renews sooner when a response reports a shorter timeout', () => {
   hear([submit('propose', watch), encodeAnswer(answer({ sessionMs: 300, events: [] }))]);
   nextRenewal(100);
 });
 
-test('renews and asks for events however many other requests are pending', () => {
+test('renews and polls for events however many other requests are pending', () => {
   for (const type of ['propose', 'propose', 'read'] as const) submit(type, type === 'read' ? get : put);
   after(1_000);
   expect(takeSent()).toEqual(['write', 'write', 'read', 'write renewal']);
@@ -240,15 +240,15 @@ test('renews and asks for events however many other requests are pending', () =>
   expect(takeSent()).toEqual(['read renewal']);
 });
 
-test('notifies once of an event that two answers carry, and acknowledges it in the next command', () => {
+test('delivers an event once if two responses carry it, and acknowledges it in the next command', () => {
   const withEvent = encodeAnswer(answer({ sessionMs: 3_000, events: [[1, 2, 3]] }));
   expect(hear([submit('read', get), withEvent])).toEqual(['watch 2 fired at 3', 'reply']);
   expect(hear([submit('propose', put), withEvent])).toEqual(['reply']);
   for (const request of [submit('propose', put), submit('read', get)])
-    expect(decodeLogCommand(request?.body ?? found)).toMatchObject({ heard: 1 });
+    expect(decodeLogCommand(request?.body ?? found)).toMatchObject({ lastEventSeen: 1 });
 });
 
-test('asks for events again only after its own request is answered', () => {
+test('polls for events again only after the previous poll is answered', () => {
   hear();
   hear();
   takeSent();
@@ -276,7 +276,7 @@ test('carries unsent writes and watches over to a new session, whose events are 
   expect(hear([watched, withEvent])).toEqual(['watch 2 fired at 3', 'reply']);
 });
 
-test('sends an expiry claim in its own mode, so that only the leader’s is accepted', () => {
+test('sends a session expiry claim in claim mode', () => {
   expect(submit('propose', encodeClaim({ session: 3, lastUse: 4 }))?.mode).toBe('claim');
 });
 
@@ -305,7 +305,7 @@ test('gives a repeated read and the next request different ids', () => {
   expect(submit('read', get)?.request).toBeGreaterThan(repeated?.request ?? Number.POSITIVE_INFINITY);
 });
 
-test('keeps renewing when a read is answered between a watch and an older renewal', () => {
+test('keeps renewing when a read completes between a watch and an older renewal’s response', () => {
   const renewed = nextRenewal();
   hear([submit('propose', watch), owning]);
   hear([submit('read', get), owning]);

@@ -2,21 +2,21 @@ import type { Effect } from '../../core/index.js';
 import { isWatch, type SessionNews, storeLimits } from '../../store/index.js';
 
 /**
- * What a client knows of what its session owns in the store: watches, and entries that go with it. Such a session ends when it is silent for
- * too long, so its client says a word thrice in that time. Plain data.
+ * A client's record of its session's watches and ephemeral entries. A session that has any expires when idle,
+ * so the client renews it three times per timeout. It is plain data.
  */
 export type Ownership = {
-  /** How long the session may be silent, in ms; 0 while it owns nothing. */
+  /** The session timeout in ms, or 0 while the session has no watches or ephemeral entries. */
   sessionMs: number;
-  /** When its client has to say something. */
+  /** The time at which the next renewal is due. */
   renewAt: number;
-  /** The newest command whose answer said that the session owns something. */
+  /** Sequence number of the latest command whose response showed that the session has resources. */
   ownedSince: number;
-  /** When its client last asked because a server had spoken of news. */
+  /** The time at which the client last polled for events after a server's notification. */
   askedAt: number;
-  /** The number of the last event that its user was told. */
+  /** Number of the last watch event delivered to the user. */
   heard: number;
-  /** A server has spoken of news that the client has not asked for yet. */
+  /** True if a server has signalled new events that the client has not polled for yet. */
   isNudged: boolean;
 };
 
@@ -31,8 +31,8 @@ type Step = {
 };
 
 /**
- * A watch may fire before it is known here that it is set: from now on all answers have to bring the session's news. And any command says that its
- * client is still there.
+ * Updates the renewal state for a proposed command. Any command renews the session. A watch starts event
+ * tracking immediately, because it may fire before its own response arrives.
  */
 export function noteProposed({ state: { ownership }, now }: Step, operation: Uint8Array): void {
   if (ownership.sessionMs === 0 && !isWatch(operation)) return;
@@ -40,11 +40,14 @@ export function noteProposed({ state: { ownership }, now }: Step, operation: Uin
   renewLater(ownership, now);
 }
 
-/** An answer to the session: its user hears of each event once, in order, and before the result. */
+/**
+ * Applies the session timeout and the watch events in a response. Each event reaches the user once, in order
+ * and before the result.
+ */
 export function takeNews(
   { state, now, effects }: Step,
   news: SessionNews | undefined,
-  /** Of the command that is answered; 0 for a read. */
+  /** Sequence number of the answered command, or 0 for a read. */
   sequence: number,
 ): void {
   const { ownership } = state;
@@ -63,27 +66,36 @@ export function takeNews(
   }
 }
 
-/** The answer to a renewal alone says that nothing is owned any more: others may be late. `isWatching`: a watch is still under way. */
+/**
+ * Stops renewing if a renewal's response shows that the session has no resources left. Other responses may be
+ * stale, so they cannot. `isWatching` is true while a watch request is pending.
+ */
 export function endRenewal(
   { state: { ownership } }: Step,
   news: SessionNews | undefined,
   isWatching: boolean,
   sequence: number,
 ): void {
-  // A renewal that was repeated brings its first answer, which may be older than what has come to be owned since.
+  // A retried renewal returns its cached first response, which may predate newer resources.
   const isOld = ownership.ownedSince > sequence;
   if ((news?.sessionMs ?? 0) === 0 && !isWatching && !isOld) ownership.sessionMs = 0;
 }
 
-/** Words that may be under way without an answer: one alone would come too late where its answer takes nearly as long as the session may be silent. */
+/**
+ * Maximum number of unanswered renewals. One is not enough when a response takes almost as long as the
+ * session timeout.
+ */
 export const renewalsMax = 2;
 
-/** A word counts from when it was said: its answer may take longer than the next one may wait. */
+/**
+ * Schedules the next renewal a third of the session timeout after `now`, without waiting for the previous
+ * response.
+ */
 export function renewLater(ownership: Ownership, now: number): void {
   ownership.renewAt = now + Math.floor(ownership.sessionMs / 3);
 }
 
-/** The session is over, and with it all that it owned: whoever counted on that has to know. Answers whether it owned anything. */
+/** Clears the resources of an expired session. If there were any, it notifies the user and returns true. */
 export function loseAll({ state, effects }: Step): boolean {
   const hasLost = state.ownership.sessionMs > 0;
   if (hasLost) effects.push({ type: 'notify', notice: { kind: 'session-expired' } });

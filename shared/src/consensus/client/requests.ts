@@ -1,11 +1,14 @@
 import type { ControlAction, RequestError, RequestId } from '../../core/index.js';
 import type { ClientState, Request, ClientStep as Step } from './client-state.js';
 
-/* What a client has asked and not been answered: how requests come, wait and go. */
+/* Manages a client's queue of unanswered requests. */
 
 const retryTimer = 'retry';
 
-/** Adds a request of the local user, or where `request` is null the client's own. It is sent with the step's end. */
+/**
+ * Queues a request, to be sent at the end of the step. `request` is the user's request id, or null for the
+ * client's own requests.
+ */
 export function enqueue(
   step: Step,
   request: RequestId | null,
@@ -34,28 +37,28 @@ export function enqueue(
   return added;
 }
 
-/** Tells the user why there is no result. */
+/** Reports a failed request to the user. */
 export function refuse(step: Step, request: RequestId, error: RequestError): void {
   step.effects.push({ type: 'refuse', request, error });
 }
 
-/** Hands a result on; nobody waits for those of the client's own requests. */
+/** Returns a result to the user. Results of the client's own requests are dropped. */
 export function reply(step: Step, { request }: Request, result: Uint8Array): void {
   if (request !== null) step.effects.push({ type: 'reply', request, result });
 }
 
-/** The leader, and under another number: answers to what was sent before are heeded no more. */
+/** Requeues a read for the leader under a new id, so that responses to earlier attempts are ignored. */
 export function askAnew(state: ClientState, request: Request): void {
   remove(state, request);
   state.requests.push({ ...request, mode: 'read', id: state.nextRequest++, resendAt: 0 });
 }
 
-/** Whether it looks at the store, whoever answers it. */
+/** Returns whether a request is a read, either local or at the leader. */
 export function isRead(mode: Request['mode']): boolean {
   return mode === 'read' || mode === 'localRead';
 }
 
-/** There is another server to ask: these wait no longer for an answer of the one before, or for their next try. */
+/** Makes the requests due for resending immediately, after the target server has changed. */
 export function askAgain({ state, now }: Step, requests: readonly Request[]): void {
   for (const request of requests) {
     if (request.batch !== 0) leaveBatch(state, request);
@@ -63,7 +66,9 @@ export function askAgain({ state, now }: Step, requests: readonly Request[]): vo
   }
 }
 
-/** It is on its way no more, and leaves room for another. */
+/**
+ * Marks a request as no longer in flight, which frees its batch once all the batch's requests have left it.
+ */
 export function leaveBatch(state: ClientState, request: Request): void {
   const at = state.batches.findIndex(({ batch }) => batch === request.batch);
   const left = state.batches[at];
@@ -73,20 +78,20 @@ export function leaveBatch(state: ClientState, request: Request): void {
   if (left.open === 0) state.batches.splice(at, 1);
 }
 
-/** It waits no more. */
+/** Removes a request from the queue and from its batch. */
 export function remove(state: ClientState, request: Request): void {
   state.requests.splice(state.requests.indexOf(request), 1);
   leaveBatch(state, request);
 }
 
-/** It waits no more, and whoever asked it hears why. */
+/** Removes a request and reports `error` to the user who submitted it. */
 export function giveUp(step: Step, request: Request, error: RequestError): void {
   remove(step.state, request);
   if (request.mode === 'openSession') step.state.opening = false;
   else if (request.request !== null) refuse(step, request.request, error);
 }
 
-/** Makes sure that the retry timer fires no later than `at`; it looks at everything then. */
+/** Ensures that the retry timer fires no later than `at`. The timer's handler checks all requests. */
 export function wake(step: Step, at: number): void {
   const { state, now } = step;
   if (state.wakeAt !== null && state.wakeAt <= at) return;

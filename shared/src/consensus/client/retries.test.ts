@@ -33,7 +33,7 @@ test('gives a waiting control request the next free slot, so that it can cancel 
   ]);
 });
 
-test('does not run further ahead of an unanswered command than the store keeps answers', () => {
+test('sends no more commands after an unanswered one than the store retains results for', () => {
   const z = ready();
   z.write(2);
   // Skip ahead, as if all but one of the commands that fit had been sent and answered.
@@ -95,14 +95,14 @@ test('keeps its session when the store rejects one command', () => {
   expect(z.write(3)).toEqual(['s1 <- 4 write 3 from 3']);
 });
 
-test('ignores an answer to a request of an earlier incarnation', () => {
+test('ignores a response to a request of an earlier incarnation', () => {
   const z = new Client();
   z.step({ type: 'start', disk: { ...emptyDisk, values: { incarnation: 1 } } });
   z.read(1);
   expect(z.hear('s1', 's1', ok(1, bytes('stale')))).toEqual([]);
 });
 
-test('does not count a pending control request as silence while a command is in flight', () => {
+test('does not switch servers for a slow control request while a command is in flight', () => {
   const z = ready();
   z.step(transfer(2));
   z.nowMs += 50;
@@ -110,7 +110,7 @@ test('does not count a pending control request as silence while a command is in 
   expect(z.wake(50).at(-1)).toBe('s1 <- 3 transferLeadership');
 });
 
-test('moves on to another server when the leader is silent about a control request only', () => {
+test('switches servers when its only request, a control request, times out', () => {
   const z = ready();
   z.step(transfer(2));
   expect(z.wake(100).at(-1)).toBe('s2 <- 3 transferLeadership');
@@ -122,7 +122,7 @@ test('waits before it retries a control request that the leader was too busy for
   expect(z.hear('s1', 's1', busy(3))).toEqual(['retry in 20 ms']);
 });
 
-test('skips a silent leader when it is next in turn', () => {
+test('skips an unresponsive leader when it is next in the rotation', () => {
   const z = ready();
   z.hear('s1', 's2');
   z.read(2);
@@ -135,7 +135,7 @@ test('does not count the opening of a session against the request limit', () => 
   expect(z.write(2, encodeClaim({ session: 7, lastUse: 9 }))).toEqual([]);
 });
 
-test('resends everything when its own server announces a new leader, but not when it merely answers', () => {
+test('resends all requests when the local server announces a new leader, but not on an ordinary response', () => {
   const z = ready();
   z.read(2);
   z.read(3);

@@ -9,11 +9,11 @@ test.each<[string, number, number, boolean]>([
   ['an earlier entry', 2, 6, false],
   ['an earlier entry of a later term', 3, 6, true],
   ['a later entry of an earlier term', 1, 8, false],
-])('a configuration is newer than one of term 2 and index 7: %s', (_what, term, index, isLater) => {
+])('compares configuration ids by term and then index: %s', (_what, term, index, isLater) => {
   expect(isNewer({ term, index }, { term: 2, index: 7 })).toBe(isLater);
 });
 
-test('voters are as many as may vote, each once, with names as long as ids may be', () => {
+test('accepts only non-empty voter lists of distinct, valid ids within the size limit', () => {
   const nodes = Array.from({ length: votersMax }, (_, i) => `${i}`.padEnd(idLengthMax, 'x'));
   expect(isVoterSet(nodes)).toBe(true);
   expect(isVoterSet(['a'])).toBe(true);

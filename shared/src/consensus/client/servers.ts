@@ -6,18 +6,18 @@ import { type ClientMessage, type ClusterServers, clientSchemas, votersSchema } 
 
 const serversKey = 'servers';
 const formerKey = 'former';
-/** Former servers that are remembered: two whole configurations. */
+/** Maximum number of former servers to remember, which is two full configurations. */
 const formerMax = 2 * votersMax;
 const formerSchema = v.pipe(v.array(NodeNameSchema), v.maxLength(formerMax));
 
-/** The servers that this client knew when it last ran may be all that are left of those that the run began with. */
+/** Restores the known servers from disk. This is needed because all the initial voters may have left. */
 export function recallServers(state: ClientState, values: { readonly [key: string]: unknown }): void {
   const { [serversKey]: servers, [formerKey]: former = [] } = values;
   if (servers !== undefined) takeServers(state, v.parse(clientSchemas.clusterServers, servers));
   state.former = v.parse(formerSchema, former);
 }
 
-/** Raft's dissertation, 6.1: the configuration has changed since; from now on these servers are asked, and believed. */
+/** Adopts and persists a newer list of servers (Raft dissertation, section 6.1). */
 export function onClusterServers(step: ClientStep, message: ClusterServers): void {
   const { state, effects } = step;
   if (!isNewer(message.configuration, state.configuration)) return;
@@ -40,8 +40,8 @@ function takeServers(state: ClientState, { configuration, servers }: ClusterServ
 }
 
 /**
- * Only servers answer, and the one beside this client, which passes requests on; any other node with a link here could only pretend to.
- * Who served before may say who does now, as long as nobody who serves can be reached.
+ * Returns whether the client accepts a message from `node`, which must be a current server or this node. A
+ * former server may only announce the current servers, and only while none of those is reachable.
  */
 export function isBelieved(state: ClientState, node: NodeId, { type }: ClientMessage): boolean {
   const { servers, self } = state;
@@ -51,9 +51,9 @@ export function isBelieved(state: ClientState, node: NodeId, { type }: ClientMes
 }
 
 /**
- * The servers to ask when nobody is known to lead, the one beside this client among them. A message to a server without a link is lost, and
- * its silence costs more time than any answer, so such a server is asked only where there is no other: first those that served before, since
- * the voters may have changed while this client was away.
+ * Returns the servers to try when no leader is known, including the local one. Connected servers are
+ * preferred, since a lost message costs a timeout. If none is connected, it tries former servers, because the
+ * voters may have changed.
  */
 export function askable({ servers, former, self, linked }: ClientState): readonly NodeId[] {
   const all = servers.includes(self) ? servers : [...servers, self];

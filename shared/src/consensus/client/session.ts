@@ -11,16 +11,25 @@ import type { ClientState, Request, ClientStep as Step } from './client-state.js
 import { endRenewal, loseAll, noteProposed, renewalsMax, renewLater, takeNews } from './ownership.js';
 import { askAnew, enqueue, giveUp, isRead, refuse, remove, reply, wake } from './requests.js';
 
-/* A client's session with the store (Raft's dissertation, 6.3): how it is opened, kept and lost, and what its answers bring. */
+/*
+ * Opens, renews and expires a client's session with the store, and handles its responses (Raft dissertation,
+ * section 6.3).
+ */
 
-/** One committed command; commands wait for its answer. Its nonce is of this life alone, also where a disk was lost. */
+/**
+ * Queues the command that opens a session, which writes wait for. Its nonce is unique to this incarnation,
+ * even if the disk was lost.
+ */
 export function openSession(step: Step): void {
   const { state } = step;
   state.opening = true;
   enqueue(step, null, 'openSession', encodeOpenSession(state.self, `${state.seed}/${state.nextRequest}`));
 }
 
-/** What is sent of a request: in the session's envelope where that has to be named. */
+/**
+ * Returns the bytes to send for a request, wrapped in a session envelope if the store needs to know the
+ * session.
+ */
 export function bodyOf(state: ClientState, { mode, sequence, operation }: Request): Uint8Array {
   const { self: client, session, ownership } = state;
   const { heard } = ownership;
@@ -38,7 +47,7 @@ export function firstUnanswered(state: ClientState): number {
   return first?.sequence ?? state.nextSequence;
 }
 
-/** The session is open: commands may go. */
+/** Records the newly opened session so that writes can be sent, or tries again if opening failed. */
 export function onOpened(step: Step, result: Uint8Array): void {
   const { state } = step;
   const answer = readAnswer(result);
@@ -48,7 +57,7 @@ export function onOpened(step: Step, result: Uint8Array): void {
   state.nextSequence = 1;
 }
 
-/** The answer to a command of the session. */
+/** Handles the response to a write in the session. */
 export function onResult(step: Step, request: Request, result: Uint8Array): void {
   const answer = readAnswer(result);
   if (answer?.kind === 'result') {
@@ -56,8 +65,8 @@ export function onResult(step: Step, request: Request, result: Uint8Array): void
     if (request.request === null) endRenewal(step, answer.news, isWatching(step.state), request.sequence);
     return reply(step, request, answer.result);
   }
-  // Nothing is wrong with a renewal: where it is refused the session is of no use any more, and asking again would never end.
-  // The same holds if the result of a pending command was discarded: a faulty server has used up the session's sequence numbers.
+  // A renewal is always valid, so a rejected one means that the session is unusable. So does a discarded
+  // result for a pending command: a faulty server has used up the session's sequence numbers.
   const isExpired =
     answer?.kind === 'session-expired' || request.request === null || isResultDiscarded(answer);
   if (request.request !== null) refuse(step, request.request, isExpired ? 'session-expired' : 'bad-command');
@@ -68,7 +77,10 @@ function isWatching({ requests }: ClientState): boolean {
   return requests.some(({ operation }) => isWatch(operation));
 }
 
-/** The answer to a read, with the session's news where it owns something. One without may show what a watch has not told yet. */
+/**
+ * Handles the response to a read. If the session has resources but the response carries no events, the read
+ * is reissued, because it might reveal a change before the watch for it fires.
+ */
 export function onRead(step: Step, request: Request, result: Uint8Array): void {
   const { session, ownership } = step.state;
   const answer = isList(result) ? readAnswer(result) : null;
@@ -82,7 +94,7 @@ export function onRead(step: Step, request: Request, result: Uint8Array): void {
   reply(step, request, answer.result);
 }
 
-/** A server has news for this client: it asks for them, once at a time. */
+/** Polls for watch events after a server's notification, with at most one poll in flight. */
 export function onNudge(step: Step): void {
   const { ownership, requests } = step.state;
   if (ownership.sessionMs === 0) return;
@@ -96,7 +108,7 @@ function askForNews(step: Step): void {
   enqueue(step, null, 'read', renewal);
 }
 
-/** Who owns something says that it is still there. */
+/** Sends a renewal if the session has watches or ephemeral entries and one is due. */
 export function renewIfDue(step: Step): void {
   const { ownership, requests, session } = step.state;
   if (ownership.sessionMs === 0 || session === null) return;
@@ -109,8 +121,8 @@ export function renewIfDue(step: Step): void {
 }
 
 /**
- * The store has forgotten this session, and with it which of its commands have been carried out: those that were ever sent
- * may have been. The others go into a new session.
+ * Handles an expired session. Commands that were already sent fail, because they may or may not have been
+ * executed. Unsent ones move to a new session.
  */
 function expireSession(step: Step): void {
   const { state } = step;

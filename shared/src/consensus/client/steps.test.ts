@@ -21,7 +21,7 @@ function play(z: Client, cases: readonly Case[]): void {
   for (const [what, does] of cases) expect(what(z)).toEqual(does);
 }
 
-test('what is empty asks for a session alone, once', () => {
+test('an empty operation only opens a session, once', () => {
   play(new Client(), [
     [
       (z) => z.write(1, new Uint8Array()),
@@ -34,7 +34,7 @@ test('what is empty asks for a session alone, once', () => {
   ]);
 });
 
-test('a request that is not answered goes to the next server, after twice the time each time, up to a bound', () => {
+test('resends unanswered requests to the next server with capped exponential backoff', () => {
   play(new Client(), [
     [(z) => z.write(1), ['retry in 60000 ms', 'retry in 100 ms', 's1 <- 1 openSession']],
     [(z) => z.read(2), ['s1 <- 3 read']],
@@ -70,7 +70,7 @@ test('a request that is not answered goes to the next server, after twice the ti
   ]);
 });
 
-test('a refused request follows the hint at once, a few times, and then waits a little: servers may send each other round in a circle', () => {
+test('follows leader hints immediately a few times, and then with a delay', () => {
   play(ready(), [
     [(z) => z.write(2), ['s1 <- 3 write 2 from 2']],
     [(z) => z.hear('s1', 's2', retry(3)), ['s2 <- 3 write 2 from 2']],
@@ -88,7 +88,7 @@ test('a refused request follows the hint at once, a few times, and then waits a 
   ]);
 });
 
-test('a client believes in the leader that a server names, and in none that denies it', () => {
+test('adopts a leader named by a server, and forgets it only when that leader denies it', () => {
   play(ready(), [
     [(z) => z.hear('s1', 'stranger', retry(9)), []],
     [(z) => [String(z.state.leader)], ['s1']],
@@ -103,7 +103,7 @@ test('a client believes in the leader that a server names, and in none that deni
   ]);
 });
 
-test('where the link to the asked server ends, its requests go to another at once, and nobody else’s do', () => {
+test('resends requests immediately only when the link to their server goes down', () => {
   play(ready(), [
     [up('s1'), []],
     [up('s1'), []],
@@ -120,7 +120,7 @@ test('where the link to the asked server ends, its requests go to another at onc
   ]);
 });
 
-test('a message carries so many requests at most, and an administrator’s goes alone', () => {
+test('limits the requests per message and sends control requests separately', () => {
   const z = ready();
   for (let i = 0; i < 4; i++) z.read(i + 2);
   for (let i = 0; i < 600; i++) z.read(i + 10);
@@ -145,7 +145,7 @@ test('a message carries so many requests at most, and an administrator’s goes 
   ]);
 });
 
-test('a message carries so many bytes at most, unless a single command is larger', () => {
+test('limits the bytes per message, but sends an oversized command alone', () => {
   const z = ready({ commandBytesMax: 256 * 1024 });
   const [full, more] = [64 * 1024, 64 * 1024 + 1].map((length) => new Uint8Array(length));
   for (let i = 0; i < 4; i++) z.write(i + 2);
@@ -175,7 +175,7 @@ test('a message carries so many bytes at most, unless a single command is larger
   ]);
 });
 
-test('commands wait for a session, and those that were never sent go into the next one when it expires', () => {
+test('holds commands until a session is open, and moves unsent ones to the next session on expiry', () => {
   play(new Client(), [
     [(z) => z.write(1), ['retry in 60000 ms', 'retry in 100 ms', 's1 <- 1 openSession']],
     [(z) => z.hear('s1', 's1', ok(1, bytes('?'))), ['s1 <- 3 openSession']],
@@ -204,7 +204,7 @@ test('commands wait for a session, and those that were never sent go into the ne
   ]);
 });
 
-test('a request is given up at its deadline, and the opening of a session once nothing waits for it: its answer may take longer than a command has', () => {
+test('fails requests at their deadline, but keeps opening a session while a write waits for it', () => {
   play(new Client({ requestTimeoutMs: 5_000, retryMinMs: 2_000, retryMaxMs: 2_000 }), [
     [(z) => z.write(1), ['retry in 5000 ms', 'retry in 2000 ms', 's1 <- 1 openSession']],
     [(z) => z.wake(2_000), ['retry in 3000 ms', 'retry in 2000 ms', 's2 <- 1 openSession']],
@@ -234,7 +234,7 @@ test('a request is given up at its deadline, and the opening of a session once n
   ]);
 });
 
-test('what no honest server answers holds up no command: a refused session, and one that has expired before it was open', () => {
+test('recovers from a refused session request and from an expiry before the session is open', () => {
   play(new Client(), [
     [(z) => z.write(1), ['retry in 60000 ms', 'retry in 100 ms', 's1 <- 1 openSession']],
     [(z) => z.write(2), []],
@@ -245,7 +245,7 @@ test('what no honest server answers holds up no command: a refused session, and 
   ]);
 });
 
-test('a request that waits for a leader is not asked again sooner because a link ends', () => {
+test('does not resend a request that is waiting for a leader when a link goes down', () => {
   play(ready(), [
     [(z) => z.read(2), ['s1 <- 3 read']],
     [(z) => z.hear('s1', null, retry(3)), ['retry in 20 ms']],
@@ -254,19 +254,19 @@ test('a request that waits for a leader is not asked again sooner because a link
   ]);
 });
 
-test('a new leader that the server beside it follows is asked at once, whatever was waited for', () => {
+test('resends immediately to a new leader announced by the local server', () => {
   play(ready(), [
     [(z) => z.read(2), ['s1 <- 3 read']],
     [(z) => z.hear('s1', null, retry(3)), ['retry in 20 ms']],
     [(z) => z.read(3), ['s1 <- 4 read']],
-    // Others may not know better than this client does.
+    // An announcement from a remote server may be stale, so it triggers no resend.
     [(z) => z.hear('s2', 's3'), []],
     [(z) => z.hear('z', 's2'), ['s2 <- 3 read, 4 read']],
     [(z) => z.hear('z', 's2'), []],
   ]);
 });
 
-test('what is still waited for is not sent again before its time is over, though the timer is late', () => {
+test('leaves resending to the retry timer, even if that timer is late', () => {
   const z = ready();
   z.read(2);
   z.nowMs += 150;
@@ -275,7 +275,7 @@ test('what is still waited for is not sent again before its time is over, though
   expect(z.hear('s1', 's1', ok(4, bytes('x')))).toEqual(['reply, request 3, result "x"']);
 });
 
-test('a server that is silent about one request has its time for the others', () => {
+test('resends only the request that timed out and keeps waiting for the others', () => {
   const z = ready();
   z.read(2);
   z.nowMs += 50;
@@ -284,7 +284,7 @@ test('a server that is silent about one request has its time for the others', ()
   expect(z.read(6)).toEqual([]);
 });
 
-test('a session that nobody waits for any more is not asked for again, until somebody does', () => {
+test('stops opening a session when no write waits for it, and starts again for the next write', () => {
   play(new Client({ requestTimeoutMs: 5_000, retryMinMs: 1_250, retryMaxMs: 5_000 }), [
     [(z) => z.write(1), ['retry in 5000 ms', 'retry in 1250 ms', 's1 <- 1 openSession']],
     [(z) => z.wake(5_000), ['refuse, request 1, error timeout']],
@@ -295,7 +295,7 @@ test('a session that nobody waits for any more is not asked for again, until som
   ]);
 });
 
-test('a second refusal of the same message changes nothing', () => {
+test('ignores a second retry response for the same attempt', () => {
   play(ready(), [
     [(z) => z.read(2), ['s1 <- 3 read']],
     [(z) => z.hear('s1', null, retry(3)), ['retry in 20 ms']],
@@ -305,7 +305,7 @@ test('a second refusal of the same message changes nothing', () => {
   ]);
 });
 
-test('a message leaves its room to others once all of its requests are answered', () => {
+test('frees a window slot only when all requests in its message are answered', () => {
   const z = ready();
   for (const request of [2, 3, 4, 5, 6, 7]) z.read(request);
   play(z, [
@@ -319,7 +319,7 @@ test('a message leaves its room to others once all of its requests are answered'
   ]);
 });
 
-test('an administrator’s requests leave their room to others once they are answered', () => {
+test('frees a control request’s window slot when it is answered', () => {
   const z = ready();
   for (let id = 3; id < 9; id++) {
     const action = { kind: 'transferLeadership', to: 's2' } as const;
@@ -328,7 +328,7 @@ test('an administrator’s requests leave their room to others once they are ans
   }
 });
 
-test('a client is told of a link as often as may be: once it has ended, nobody is asked over it', () => {
+test('treats a link as down after one peerDown, even after duplicate peerUp events', () => {
   const z = ready();
   for (const peer of ['s1', 's2', 's2']) up(peer)(z);
   for (const peer of ['s2', 's3']) down(peer)(z);
@@ -337,7 +337,7 @@ test('a client is told of a link as often as may be: once it has ended, nobody i
   expect(asked).toEqual(['z <- 3 read', 's1 <- 3 read', 'z <- 3 read', 's1 <- 3 read']);
 });
 
-test('what only servers are asked is nothing to a client', () => {
+test('ignores a message that is meant for servers', () => {
   const z = ready();
   const configuration = { term: 0, index: 0 };
   const requests = [{ request: 1, mode: 'read', body: bytes('r') }] as const;
@@ -345,14 +345,14 @@ test('what only servers are asked is nothing to a client', () => {
   expect(z.step({ type: 'deliver', from: 's1', message })).toEqual([]);
 });
 
-test('each life of a client has a number, which is written before anything is asked', () => {
+test('increments and persists its incarnation number on each start', () => {
   const begin = (values: { readonly [key: string]: unknown }) =>
     new Client().step({ type: 'start', disk: { ...emptyDisk, values } });
   expect(begin({})).toEqual(['write 1: incarnation = 1']);
   expect(begin({ incarnation: 4 })).toEqual(['write 1: incarnation = 5']);
 });
 
-test('a client takes as much as its options say, and no more', () => {
+test('enforces the command size limit and the pending request limits', () => {
   const small = new Uint8Array(1_024);
   play(ready({ clientRequestsMax: 2, commandBytesMax: small.length }), [
     [(z) => z.write(2, small), ['s1 <- 3 write 2 from 2']],
@@ -365,7 +365,7 @@ test('a client takes as much as its options say, and no more', () => {
   ]);
 });
 
-test('a client is seen with its session, whom it asks, and what it waits for', () => {
+test('reports its session, leader and pending requests in its observation', () => {
   const z = ready();
   for (const request of [2, 3, 4, 5, 6]) z.read(request);
   expect(leaderClient.observe(z.state)).toMatchObject({

@@ -11,7 +11,7 @@ import {
   snapshotIfDue,
 } from './index.js';
 
-/** A server whose log holds so many entries of 100 bytes, or of as many as given. */
+/** Creates a server whose log has `entries` entries of `bytes` bytes each. */
 function createServer(entries: number, bytes = 100) {
   const log: Log<string, string> = createLog('');
   for (let index = 1; index <= entries; index++) appendEntry(log, `e${index}`, 1, bytes);
@@ -32,7 +32,7 @@ function createServer(entries: number, bytes = 100) {
   };
 }
 
-test('the store is given each committed entry once, in order', () => {
+test('passes each committed entry to the store once, in order', () => {
   const { effects, commit } = createServer(3);
   commit(2);
   commit(1);
@@ -43,7 +43,7 @@ test('the store is given each committed entry once, in order', () => {
   expect(given).toEqual([[1, 2], [3]]);
 });
 
-test('a snapshot is due once enough entries have been applied, and the store stands there', () => {
+test('takes a snapshot once enough entries are applied and the store has caught up', () => {
   const { state, commit, execute } = createServer(9);
   commit(5);
   expect(execute(3)).toEqual([]);
@@ -56,7 +56,7 @@ test('a snapshot is due once enough entries have been applied, and the store sta
   expect(execute(9)).toHaveLength(1);
 });
 
-test('a snapshot is due sooner where entries are large, and then keeps none of them', () => {
+test('takes a snapshot earlier when entries are large, and retains none of them', () => {
   const { commit, execute } = createServer(2, 8 * 1024 * 1024);
   commit(1);
   expect(execute(1)).toEqual([]);

@@ -1,18 +1,20 @@
 import { assert, type Index, type Outcome, type Reign, type StepOf } from '../../core/index.js';
 import { bytesBetween, entryAt, type Log, trailingFrom } from './log.js';
 
-/** A snapshot of the store at `index`; `meta` is what the protocol keeps beside it. */
+/**
+ * Describes a snapshot of the store at `index`. `meta` is the protocol's metadata, which is stored with it.
+ */
 export type SnapshotAt<Meta> = { readonly index: Index; readonly meta: Meta };
 
-/** How far a server has come with what is committed, and its snapshots of that. */
+/** A server's progress in committing, applying and snapshotting its log. */
 export type Applying<Meta> = {
   commitIndex: Index;
-  /** Given to the store up to here; it answers with `executed`. */
+  /** The highest index passed to the store. The store confirms entries with an `executed` event. */
   handedIndex: Index;
   appliedIndex: Index;
-  /** Of the entries that were applied since the newest snapshot was taken. */
+  /** Total size of the entries applied since the latest snapshot was taken, in bytes. */
   appliedBytes: number;
-  /** The newest durable snapshot. */
+  /** The latest durable snapshot. */
   snapshot: SnapshotAt<Meta> | null;
   taking: SnapshotAt<Meta> | null;
   installing: SnapshotAt<Meta> | null;
@@ -30,10 +32,13 @@ export function createApplying<Meta>(): Applying<Meta> {
   };
 }
 
-/** What the store is told of an entry; without a command it only counts it. */
+/**
+ * A committed entry as it is passed to the store. An entry with a null command only advances the applied
+ * index.
+ */
 export type Committed = { readonly reign: Reign; readonly command: Uint8Array | null };
 
-/** Raises the commit index, and gives the store what is committed, in order. */
+/** Advances the commit index to `upTo` and passes the newly committed entries to the store, in order. */
 export function commitEntries<Entry, Message>(
   { state, effects }: StepOf<Applying<unknown>, Message>,
   log: Log<unknown, Entry>,
@@ -56,20 +61,24 @@ export function noteApplied(
   outcomes: readonly Outcome[],
 ): void {
   const last = outcomes.at(-1);
-  assert(last !== undefined, 'the store executes what it was given');
+  assert(last !== undefined, 'an executed event contains at least one result');
   state.appliedBytes += bytesBetween(log, state.appliedIndex, last.index);
   state.appliedIndex = last.index;
 }
 
 /**
- * What a server keeps of the log in memory, whatever the options say of the number of entries: commands may be large, and any tab may send
- * them. 4,096 of the largest would be a gigabyte. A snapshot is due once entries of so many bytes have been applied since the last one; of
- * those that it covers, the newest up to so many bytes are kept for followers that are a little behind.
+ * Byte limits on the in-memory log, in addition to the options that limit its number of entries. Any tab may
+ * send large commands, and 4,096 of the largest would take a gigabyte. A snapshot is due once
+ * `maxAppliedBytes` have been applied since the last one. Up to `maxTrailingBytes` of the entries that it
+ * covers are retained for slow followers.
  */
 const appliedBytesMax = 16 * 1024 * 1024;
 const trailingBytesMax = 4 * 1024 * 1024;
 
-/** Each server takes snapshots by itself, of what it has applied, once enough has been added. Some entries stay in the log for slow followers. */
+/**
+ * Takes a snapshot once enough entries or bytes have been applied since the last one. Up to `trailingEntries`
+ * covered entries stay in the log for slow followers.
+ */
 export function snapshotIfDue<Meta, Message>(
   { state, effects }: StepOf<Applying<Meta>, Message>,
   log: Log<unknown, unknown>,
@@ -78,7 +87,7 @@ export function snapshotIfDue<Meta, Message>(
   metaAt: (index: Index, compactedIndex: Index) => Meta,
 ): void {
   const { appliedIndex: index, snapshot } = state;
-  // The store must stand exactly at the index: nothing given to it may still be on its way.
+  // The store must be exactly at `index`, with no entries still waiting to be applied.
   if (state.taking !== null || state.installing !== null || state.handedIndex !== index) return;
   const added = index - (snapshot?.index ?? 0);
   if (added < everyEntries && state.appliedBytes < appliedBytesMax) return;
@@ -90,16 +99,22 @@ export function snapshotIfDue<Meta, Message>(
   effects.push({ type: 'takeSnapshot', index, meta, ops });
 }
 
-/** The snapshot is durable, and only now the log before it may go: until then it could not be sent to anybody. */
+/**
+ * Records that the pending snapshot is durable and returns its metadata. Only now may the caller compact the
+ * log, because the snapshot could not be sent to followers before.
+ */
 export function settleSnapshot<Meta>(state: Applying<Meta>): Meta {
   const { taking } = state;
-  assert(taking !== null, 'a snapshot that was taken had been asked for');
+  assert(taking !== null, 'a snapshotTaken event follows a takeSnapshot effect');
   state.taking = null;
   state.snapshot = taking;
   return taking.meta;
 }
 
-/** The store stands at a snapshot, and so does the disk: after a start, or once another server's is installed. */
+/**
+ * Resets the commit and apply progress to a snapshot's index, after a restart or after installing another
+ * server's snapshot.
+ */
 export function startAt<Meta>(state: Applying<Meta>, snapshot: SnapshotAt<Meta>): void {
   state.snapshot = snapshot;
   state.installing = null;

@@ -5,7 +5,7 @@ import { ballotAbove, ownerOf } from './ballots.js';
 
 const voters = ['a', 'b', 'c', 'd', 'e'];
 
-test('a ballot has one owner, and the next of each voter is the lowest of its own above any other', () => {
+test('gives each voter the lowest ballot it owns above a given ballot', () => {
   fc.assert(
     fc.property(fc.nat({ max: 1_000 }), fc.constantFrom(...voters), (above, self) => {
       const ballot = ballotAbove(above, self, voters) ?? 0;
@@ -16,12 +16,12 @@ test('a ballot has one owner, and the next of each voter is the lowest of its ow
   );
 });
 
-test('the highest number that peers take is the last ballot', () => {
+test('allows ballots up to the maximum counter and none beyond it', () => {
   const last = ownerOf(counterMax, voters) ?? '';
   expect(ballotAbove(counterMax - 1, last, voters)).toBe(counterMax);
   expect(ballotAbove(counterMax - 1, voters.find((voter) => voter !== last) ?? '', voters)).toBeNull();
 });
 
-test('where a liar has named the highest number that there is, none is left', () => {
+test('returns no ballot after a Byzantine node has used the maximum counter', () => {
   expect(ballotAbove(counterMax, 'a', voters)).toBeNull();
 });

@@ -1,14 +1,17 @@
 import { counterMax, type NodeId, type Reign } from '../../core/index.js';
 
 /**
- * No two proposers share a ballot's number ("Paxos Made Simple", 2.2). The pair of a counter and a node is one number here, counter times
- * voters plus the node's place among them: of five voters the first has 1, 6, 11 and the second 2, 7, 12. 0 is before the first.
+ * Returns the proposer that owns a ballot. No two proposers share a ballot number ("Paxos Made Simple",
+ * section 2.2). A ballot is counter × number of voters + the voter's position: with five voters, the first
+ * owns 1, 6, 11 and the second 2, 7, 12. Ballot 0 has no owner.
  */
 export function ownerOf(ballot: Reign, voters: readonly NodeId[]): NodeId | null {
   return voters[(ballot - 1) % voters.length] ?? null;
 }
 
-/** The lowest ballot of this voter above that one; null where peers would not take its number any more. */
+/**
+ * Returns the lowest ballot of `self` that is greater than `above`, or null if it would exceed `maxCounter`.
+ */
 export function ballotAbove(above: Reign, self: NodeId, voters: readonly NodeId[]): Reign | null {
   const place = voters.indexOf(self) + 1;
   const counter = Math.max(0, Math.ceil((above + 1 - place) / voters.length));

@@ -12,15 +12,15 @@ import {
   writeHardState,
 } from './index.js';
 
-/** Steps of a server that says texts. */
+/** Creates a test server whose messages are strings. */
 function createServer() {
   const durability = createDurability();
   const effects: Effect<string>[] = [];
   return { durability, effects, step: () => ({ state: { durability }, now: 0, effects, ops: null }) };
 }
 
-describe('what a server promises', () => {
-  test('waits for the write that it speaks of, and for its hard state', () => {
+describe('sendWhenDurable', () => {
+  test('holds a message until its write and the hard state are durable', () => {
     const { durability, effects, step } = createServer();
     const first = writeHardState(step(), 'term', 1);
     const second = writeEntry(step(), 1, 'a');
@@ -36,8 +36,8 @@ describe('what a server promises', () => {
   });
 });
 
-describe('an entry is durable', () => {
-  test('once its write is, with all others of that write', () => {
+describe('the durable index', () => {
+  test('advances past all entries of a write when that write completes', () => {
     const { durability, step } = createServer();
     const both = step();
     writeEntry(both, 1, 'a');
@@ -49,7 +49,7 @@ describe('an entry is durable', () => {
     expect(durability).toMatchObject({ durableIndex: 3, unstable: [] });
   });
 
-  test('no longer when it is cut off, whether its write is under way or not', () => {
+  test('excludes truncated entries, even if their write completes later', () => {
     const { durability, step } = createServer();
     const log = createLog<unknown, unknown>(null);
     appendEntry(log, 'a', 1, 1);

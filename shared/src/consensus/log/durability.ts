@@ -1,13 +1,16 @@
 import { type Index, type NodeId, record, type WriteId, type WritingStepOf } from '../../core/index.js';
 import { type Log, truncateFrom } from './log.js';
 
-/** What this server's disk is known to hold, and so what it may say to others. */
+/** Tracks which of a server's writes are durable, and therefore what the server may acknowledge. */
 export type Durability = {
   lastWrite: WriteId;
   durableWrite: WriteId;
-  /** The newest write of what a server must not forget besides the log: Raft's term and vote, ZAB's epochs. */
+  /**
+   * The latest write of hard state, which is the persistent state other than the log: Raft's term and vote,
+   * or ZAB's epochs.
+   */
   hardStateWrite: WriteId;
-  /** Writes of entries that are under way, in order. */
+  /** Writes of log entries that are still in progress, oldest first. */
   readonly unstable: { readonly write: WriteId; lastIndex: Index }[];
   durableIndex: Index;
 };
@@ -18,7 +21,10 @@ export function createDurability(): Durability {
 
 type Step<Message> = WritingStepOf<{ readonly durability: Durability }, Message>;
 
-/** Sends what must not be taken back: once `write`, and the hard state that it is said under, are durable. */
+/**
+ * Sends a message once both `write` and the latest hard state are durable. Use it for messages that must stay
+ * true after a crash.
+ */
 export function promise<Message>(
   { state, effects }: Step<Message>,
   to: NodeId,
@@ -36,7 +42,7 @@ export function writeHardState<Message>(step: Step<Message>, key: string, value:
   return write;
 }
 
-/** Writes an entry that has been appended to the log in memory. */
+/** Persists an entry that has been appended to the in-memory log, and returns the write's id. */
 export function writeEntry<Message>(step: Step<Message>, index: Index, value: unknown): WriteId {
   const { unstable } = step.state.durability;
   const write = record(step, { kind: 'append', index, value });
@@ -46,7 +52,10 @@ export function writeEntry<Message>(step: Step<Message>, index: Index, value: un
   return write;
 }
 
-/** Drops the log's entries from `index` on; what was on its way to disk of them no longer counts as held. */
+/**
+ * Deletes the entries from `index` onwards, in memory and on disk. Pending writes of those entries no longer
+ * advance `durableIndex`.
+ */
 export function cutFrom<Message>(step: Step<Message>, log: Log<unknown, unknown>, index: Index): void {
   const { durability } = step.state;
   truncateFrom(log, index);
@@ -55,7 +64,7 @@ export function cutFrom<Message>(step: Step<Message>, log: Log<unknown, unknown>
   for (const unstable of durability.unstable) unstable.lastIndex = Math.min(unstable.lastIndex, index - 1);
 }
 
-/** Takes note of a write that is durable, and with it all before it. */
+/** Records that `write` and all earlier writes are durable. */
 export function markDurable(durability: Durability, write: WriteId): void {
   durability.durableWrite = write;
   let done = 0;

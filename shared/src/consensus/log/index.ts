@@ -1,4 +1,4 @@
-/** The public face of this folder: what servers of one replicated log share. */
+/** Building blocks shared by the replicated-log protocols. */
 export * from './applying.js';
 export * from './ballots.js';
 export * from './durability.js';

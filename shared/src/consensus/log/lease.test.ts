@@ -27,7 +27,7 @@ import {
   waitOutLease,
 } from './index.js';
 
-test('a lease lasts from when the newest round that a quorum has answered was sent', () => {
+test('measures a lease from the start of the latest round that a quorum has acknowledged', () => {
   const lease = createLease();
   timeRound(lease, 1, 100);
   timeRound(lease, 2, 150);
@@ -37,7 +37,7 @@ test('a lease lasts from when the newest round that a quorum has answered was se
   expect(holdsLease(lease, 230)).toBe(false);
 });
 
-test('a lease that has ended is earned again by a later round alone, and one that is forgone by none', () => {
+test('renews an ended lease only with a later round, and never renews a disabled lease', () => {
   const lease = createLease();
   timeRound(lease, 1, 100);
   endLease(lease);
@@ -122,7 +122,7 @@ describe('a leader', () => {
   });
 });
 
-describe('a grant', () => {
+describe('a lease grant', () => {
   test('blocks every candidate but its holder until it expires', () => {
     const server = createServer();
     expect(isGuardedFrom('other', server.guard, 0)).toBe(false);
@@ -136,7 +136,7 @@ describe('a grant', () => {
     [1 / 2, 300],
     [1 / 4, 150],
     [1 / 8, 150],
-  ])('at speed %d to a leader at 1/4 lasts %d ms', (factor, ms) => {
+  ])('at local speed %d, with the leader at speed 1/4, lasts %d ms', (factor, ms) => {
     const server = createServer();
     changeSpeed(server, 0, factor, false);
     receive(server, 1, quarter);
@@ -161,7 +161,7 @@ describe('a grant', () => {
     ['an older epoch', 1, 6, 600],
     ['a newer version', 2, 6, 150],
     ['a newer epoch', 3, 0, 150],
-  ])('follows only the newest speed of a leader: real time in %s', (_, epoch, version, ms) => {
+  ])('uses the newest announced leader speed when full speed is announced with %s', (_, epoch, version, ms) => {
     const server = createServer();
     receive(server, 2, { ...quarter, version: 5 });
     receive(server, epoch, { factor: 1, version });
@@ -184,11 +184,11 @@ describe('a grant', () => {
     expect(waitedMs(values)).toBe(150);
   });
 
-  test('needs no write in real time', () => {
+  test('needs no disk write while the leader runs at full speed', () => {
     expect(receive(createServer(), 1)).toEqual({});
   });
 
-  test("ignores the leader's speed and is not waited out when lease reads are off", () => {
+  test("ignores the leader's speed and adds no restart delay when lease reads are off", () => {
     const server = createServer(false);
     waitOutLease(server, 0, null);
     expect(server.guard.until).toBe(0);

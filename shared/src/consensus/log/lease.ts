@@ -15,52 +15,65 @@ import { readByLease } from './reads.js';
 export type LeaseOptions = {
   readonly leaseReads: boolean;
   readonly electionTimeoutMinMs: number;
-  /** By how much the rates of two nodes' clocks may differ. */
+  /** Maximum difference between the rates of two nodes' clocks, in per cent. */
   readonly clockDriftPercent: number;
 };
 
-/** What those who grant a lease promise, a minimum election timeout, by its holder's clock: shorter by the drift that is assumed. */
+/**
+ * Returns the duration of a lease on the leader's clock: the minimum election timeout, shortened to allow for
+ * clock drift.
+ */
 export function leaseMs({ electionTimeoutMinMs, clockDriftPercent }: LeaseOptions): number {
   return electionTimeoutMinMs / (1 + clockDriftPercent / 100);
 }
 
-/** Leases alone rest on clocks: one that moves too far lets a server help another to lead while the lease lasts. */
+/**
+ * Returns the clock assumptions of lease reads, or null if they are off. A follower whose clock runs too fast
+ * could help elect a new leader while the old lease is still valid.
+ */
 export function leaseBound({ leaseReads, clockDriftPercent }: LeaseOptions): ClockBound | null {
   return leaseReads ? { driftPercent: clockDriftPercent, jumps: false } : null;
 }
 
-/** Where there are leases, reports can show that one was believed in for too long. */
+/** Returns the trace invariant that detects stale lease reads, or an empty list if lease reads are off. */
 export function leaseRules({ leaseReads }: LeaseOptions): readonly ReportRule[] {
-  const sentence = 'A read shows all that was committed before it was asked.';
+  const sentence = 'A read reflects every write that was committed before the read began.';
   return leaseReads ? [{ name: 'fresh-reads', sentence, kind: 'fresh-reads', note: readByLease }] : [];
 }
 
 /**
- * A lease is one promise with two halves (Raft's dissertation, 6.4.1). Who has heard a leader helps no other to lead for some time. So a leader
- * that a quorum has answered knows for how long nobody else can lead, and reads without a round until then. This is the holder's half.
+ * The leader's side of a read lease (Raft dissertation, section 6.4.1). A follower that replies to the leader
+ * promises not to help elect another for some time. Once a quorum has replied, the leader can serve reads
+ * locally until that time ends.
  */
 export type Lease = {
-  /** By this node's clock; 0 for none. */
+  /** The expiry time on this node's clock, or 0 if there is no lease. */
   until: number;
   isForgone: boolean;
-  /** Rounds that no quorum has answered yet, and when they began: leases count from there. */
+  /**
+   * Heartbeat rounds that a quorum has not yet acknowledged, with the start times from which a lease is
+   * measured.
+   */
   readonly rounds: { readonly round: number; readonly sentAt: number }[];
 };
 
-/** Rounds without a quorum's answer that are remembered: a leader that misses so many steps down long before. */
+/** Maximum number of unacknowledged rounds to track. A leader steps down long before it misses this many. */
 const roundsMax = 64;
 
 export function createLease(): Lease {
   return { until: 0, isForgone: false, rounds: [] };
 }
 
-/** A round begins, and the time counts from here, before anything is sent. */
+/** Records the start time of a heartbeat round. Call it before the round's messages are sent. */
 export function timeRound({ rounds }: Lease, round: number, now: number): void {
   rounds.push({ round, sentAt: now });
   if (rounds.length > roundsMax) rounds.shift();
 }
 
-/** A quorum has answered the rounds up to `confirmed`. It helps nobody else for `leaseMs` after it heard them, by this node's clock. */
+/**
+ * Extends the lease after a quorum has acknowledged all rounds up to `confirmed`. The lease lasts `leaseMs`
+ * from the start of the latest such round.
+ */
 export function extendLease(lease: Lease, confirmed: number, leaseMs: number): void {
   let done = 0;
   for (const { round, sentAt } of lease.rounds) {
@@ -75,19 +88,24 @@ export function holdsLease({ until, isForgone }: Lease, now: number): boolean {
   return !isForgone && now < until;
 }
 
-/** Rounds under way no longer count for a lease; those that begin later do. */
+/** Ends the current lease and discards the pending rounds. Only rounds that start later can renew it. */
 export function endLease(lease: Lease): void {
   lease.until = 0;
   lease.rounds.length = 0;
 }
 
-/** Gives leases up for as long as it leads: another server may have itself elected at any time. */
+/**
+ * Disables the lease for the rest of this leadership, because another server may now be elected at any time.
+ */
 export function forgoLease(lease: Lease): void {
   endLease(lease);
   lease.isForgone = true;
 }
 
-/** The granters' half: until then, by its own clock, a server helps nobody but `holder` to lead; null stands for nobody at all. */
+/**
+ * The follower's side of a lease. Until `until` on its own clock, the server helps elect no node other than
+ * `holder`. A null `holder` blocks every candidate.
+ */
 export type Guard = { readonly holder: NodeId | null; readonly until: number };
 
 export const noGuard: Guard = { holder: null, until: 0 };
@@ -151,8 +169,9 @@ export function changeSpeed(server: Server, now: number, factor: number, isPause
 }
 
 /**
- * Records the speed in a message from the leader of `epoch`, unless a newer one is known. Call it before `grantLease`, and send the reply with
- * `promise`, which waits for the write. A new leader calls it without a speed: all earlier leases have expired by then.
+ * Records the speed in a message from the leader of `epoch`, unless a newer one is known. Call it before
+ * `grantLease`, and send the reply with `sendWhenDurable`, which waits for the write. A new leader calls it
+ * without a speed: all earlier leases have expired by then.
  */
 export function recordLeaderSpeed<Message>(step: Step<Message>, epoch: Reign, speed = initialSpeed): void {
   const { state } = step;

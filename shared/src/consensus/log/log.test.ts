@@ -38,7 +38,7 @@ const acts: fc.Arbitrary<readonly Act[]> = fc.array(
   { maxLength: 60 },
 );
 
-/** The same log as a plain list of all its reigns, whatever has been compacted. */
+/** Applies the operations both to a log and to a reference list of epochs that is never compacted. */
 function run(all: readonly Act[]): {
   readonly log: Log<Position, Position>;
   readonly reigns: readonly number[];
@@ -63,7 +63,7 @@ function run(all: readonly Act[]): {
   return { log, reigns };
 }
 
-test('a log agrees with a plain list, whatever was appended, cut and compacted', () => {
+test('a log matches a plain list after any sequence of appends, truncations and compactions', () => {
   fc.assert(
     fc.property(acts, (all) => {
       const { log, reigns } = run(all);
@@ -84,18 +84,18 @@ test('a log agrees with a plain list, whatever was appended, cut and compacted',
   );
 });
 
-test('a log refuses indexes that it does not have', () => {
+test('a log throws when an index is out of range', () => {
   const log = logOf([3]);
-  expect(() => truncateFrom(log, 2)).toThrow('only entries that are there');
-  expect(() => compactTo(log, 2, { reign: 3 })).toThrow('up to its end');
-  expect(() => entryAt(log, 2)).toThrow('only where the log has one');
+  expect(() => truncateFrom(log, 2)).toThrow('truncation index is within the log');
+  expect(() => compactTo(log, 2, { reign: 3 })).toThrow('compaction index is within the log');
+  expect(() => entryAt(log, 2)).toThrow('requested entry is in the log');
   compactTo(log, 1, { reign: 3 });
   appendEntry(log, { reign: 3 }, 3, 1);
-  expect(() => truncateFrom(log, 1)).toThrow('only entries that are there');
+  expect(() => truncateFrom(log, 1)).toThrow('truncation index is within the log');
 });
 
-describe('by bytes', () => {
-  test('a message takes what fits within both limits to the byte, and one entry at least', () => {
+describe('log size limits', () => {
+  test('keeps a batch within the entry and byte limits, but includes at least one entry', () => {
     const log = logOf([1, 1, 1, 1, 1]);
     const taken = (from: number, entriesMax: number, bytesMax: number): readonly [number, number] => {
       const { entries, bytes } = sliceFrom(log, from, entriesMax, bytesMax);
@@ -108,10 +108,10 @@ describe('by bytes', () => {
     expect(taken(6, 9, 1_000)).toEqual([0, 0]);
     compactTo(log, 1, { reign: 1 });
     expect(taken(2, 9, 1_000)).toEqual([4, 400]);
-    expect(() => taken(1, 9, 1_000)).toThrow('sent as a snapshot');
+    expect(() => taken(1, 9, 1_000)).toThrow('have not been compacted');
   });
 
-  test('what stays behind a snapshot ends with it, and keeps both limits', () => {
+  test('keeps the entries retained after a snapshot within the entry and byte limits', () => {
     const log = logOf([1, 1, 1, 1, 1]);
     expect(trailingFrom(log, 4, 2, 1_000)).toBe(2);
     expect(trailingFrom(log, 4, 9, 300)).toBe(1);

@@ -1,16 +1,18 @@
 import { assert, type DiskImage, type Index, type Reign } from '../../core/index.js';
 
 /**
- * The entries after `offset`, which a snapshot covers. `runs` are their reigns, run-length coded as [first index, reign], rising: a search by
- * reign looks at changes of reign, never at entries.
+ * An in-memory log that holds the entries after `offset`. A snapshot covers the earlier ones. `epochRuns` is
+ * a run-length encoding of the entries' epochs as ascending `[first index, epoch]` pairs, for fast searches
+ * by epoch.
  *
- * `Position` is what servers compare to find out how far their logs agree: Raft's term, ZAB's zxid. Of the entry at `offset` it is still known.
+ * `Position` is what servers compare to find where their logs match: Raft's term or ZAB's zxid.
+ * `offsetPosition` is the position of the entry at `offset`.
  */
 export type Log<Position, Entry extends Position> = {
   offset: Index;
   covered: Position;
   readonly entries: Entry[];
-  /** How many bytes each takes in a message: a close upper bound. */
+  /** A close upper bound on the encoded size of each entry, in bytes. */
   readonly sizes: number[];
   readonly runs: [Index, Reign][];
 };
@@ -32,14 +34,16 @@ export function lastPosition<Position>({ covered, entries }: Log<Position, Posit
   return entries.at(-1) ?? covered;
 }
 
-/** Null where the log knows none: before its offset or after its end. */
+/**
+ * Returns the position of the entry at `index`, or null if `index` is before the offset or beyond the end.
+ */
 export function positionAt<Position>(log: Log<Position, Position>, index: Index): Position | null {
   return index === log.offset ? log.covered : (log.entries[index - log.offset - 1] ?? null);
 }
 
 export function entryAt<Entry>(log: Log<unknown, Entry>, index: Index): Entry {
   const entry = log.entries[index - log.offset - 1];
-  assert(entry !== undefined, 'an entry is asked for only where the log has one');
+  assert(entry !== undefined, 'the requested entry is in the log');
   return entry;
 }
 
@@ -56,25 +60,25 @@ export function appendEntry<Entry>(
   return index;
 }
 
-/** Appends the entries that a disk holds behind the offset. Throws where they leave a gap. */
+/** Appends the entries on disk that follow the log's offset. Throws if they leave a gap. */
 export function restoreEntries(log: AnyLog, disk: DiskImage, append: (value: unknown) => Index): void {
   for (const { index, value } of disk.log) {
-    if (index > log.offset) assert(append(value) === index, 'a log on disk has no gap');
+    if (index > log.offset) assert(append(value) === index, 'the log on disk has no gaps');
   }
-  assert((disk.snapshot?.index ?? 0) <= lastIndex(log), 'a log on disk reaches its snapshot');
+  assert((disk.snapshot?.index ?? 0) <= lastIndex(log), 'the log on disk reaches the snapshot index');
 }
 
-/** Drops the entries from `index` on. */
+/** Deletes the entries from `index` onwards. */
 export function truncateFrom(log: AnyLog, index: Index): void {
-  assert(index > log.offset && index <= lastIndex(log), 'only entries that are there are dropped');
+  assert(index > log.offset && index <= lastIndex(log), 'the truncation index is within the log');
   log.entries.length = index - log.offset - 1;
   log.sizes.length = log.entries.length;
   while ((log.runs.at(-1)?.[0] ?? 0) >= index) log.runs.pop();
 }
 
-/** Forgets the entries up to and with `index`, which a snapshot covers. */
+/** Discards the entries up to and including `index`, which a snapshot now covers. */
 export function compactTo<Position>(log: Log<Position, Position>, index: Index, covered: Position): void {
-  assert(index >= log.offset && index <= lastIndex(log), 'a log is compacted only up to its end');
+  assert(index >= log.offset && index <= lastIndex(log), 'the compaction index is within the log');
   log.entries.splice(0, index - log.offset);
   log.sizes.splice(0, index - log.offset);
   log.offset = index;
@@ -85,7 +89,10 @@ export function compactTo<Position>(log: Log<Position, Position>, index: Index, 
   if (runs[0] !== undefined) runs[0][0] = index + 1;
 }
 
-/** Starts anew behind a snapshot with which the log disagrees. */
+/**
+ * Discards the whole log and restarts it after `offset`. Used when an installed snapshot conflicts with the
+ * log.
+ */
 export function resetTo<Position>(log: Log<Position, Position>, offset: Index, covered: Position): void {
   log.offset = offset;
   log.covered = covered;
@@ -94,14 +101,17 @@ export function resetTo<Position>(log: Log<Position, Position>, offset: Index, c
   log.runs.length = 0;
 }
 
-/** The bytes of the entries after `from`, up to and with `to`. */
+/** Returns the total size in bytes of the entries after `from`, up to and including `to`. */
 export function bytesBetween({ offset, sizes }: AnyLog, from: Index, to: Index): number {
   let bytes = 0;
   for (let index = from + 1; index <= to; index++) bytes += sizes[index - offset - 1] ?? 0;
   return bytes;
 }
 
-/** Where the newest entries up to and with `index` begin that are within both limits: the index before the first of them. */
+/**
+ * Returns the index to compact to, so that the retained entries up to `index` stay within `maxEntries` and
+ * `maxBytes`.
+ */
 export function trailingFrom(log: AnyLog, index: Index, entriesMax: number, bytesMax: number): Index {
   let from = index;
   let bytes = 0;
@@ -115,7 +125,10 @@ export function trailingFrom(log: AnyLog, index: Index, entriesMax: number, byte
 
 export type Slice<Entry> = { readonly entries: readonly Entry[]; readonly bytes: number };
 
-/** Entries from `from` on for one message: at least one where there is one, and within both limits. */
+/**
+ * Returns a batch of entries that starts at `from` and fits both limits. The first entry is included even if
+ * it exceeds `maxBytes`.
+ */
 export function sliceFrom<Entry>(
   { offset, entries, sizes }: Log<unknown, Entry>,
   from: Index,
@@ -123,7 +136,7 @@ export function sliceFrom<Entry>(
   bytesMax: number,
 ): Slice<Entry> {
   const start = from - offset - 1;
-  assert(start >= 0, 'what a snapshot covers is sent as a snapshot');
+  assert(start >= 0, 'the requested entries have not been compacted');
   let end = start;
   let bytes = 0;
   while (end < entries.length && end - start < entriesMax) {

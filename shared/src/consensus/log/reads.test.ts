@@ -4,7 +4,7 @@ import { beginReads, createRequests, endReads } from './index.js';
 
 const read = (request: number) => ({ client: 'z', request, operation: Uint8Array.of(request) });
 
-test('reads that come during a round wait for the next one, which all of them share', () => {
+test('batches reads that arrive during a confirmation round into the next round', () => {
   const leader = createRequests();
   const effects: Effect<never>[] = [];
   const step = { state: { nextQuery: 1 }, now: 0, effects };

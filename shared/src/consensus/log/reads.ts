@@ -2,15 +2,15 @@ import { type Index, note, type StepOf } from '../../core/index.js';
 import type { OpenRequests, PendingRead } from '../client/index.js';
 
 /**
- * What a leader holds unanswered. Reads need no entry in the log (Raft's dissertation, 6.4): each waits for a round of messages that begins
- * after it came. Once a quorum has answered that, nobody else can have committed anything before the round began, for it would have needed
- * one of them.
+ * The client requests that a leader has not yet answered. Reads bypass the log using ReadIndex (Raft
+ * dissertation, section 6.4): each waits for a heartbeat round that starts after it arrives. A quorum's
+ * acknowledgement proves that no other leader had committed anything when the round started.
  */
 export type Requests = OpenRequests & {
   waiting: PendingRead[];
   confirming: PendingRead[];
   readIndex: Index;
-  /** The round that `confirming` waits for, and the newest one. */
+  /** The heartbeat round that the `confirming` reads wait for. `round` is the latest round started. */
   readRound: number;
   round: number;
 };
@@ -19,7 +19,10 @@ export function createRequests(): Requests {
   return { writes: [], waiting: [], confirming: [], queries: [], readIndex: 0, readRound: 0, round: 0 };
 }
 
-/** One round at a time, which all reads that wait share. Answers whether one begins, for which the leader has to ask everybody. */
+/**
+ * Starts one confirmation round for all waiting reads, unless a round is in progress. Returns true if the
+ * caller must now send heartbeats.
+ */
 export function beginReads(leader: Requests, commitIndex: Index): boolean {
   if (leader.waiting.length === 0 || leader.confirming.length > 0) return false;
   leader.round += 1;
@@ -32,16 +35,19 @@ export function beginReads(leader: Requests, commitIndex: Index): boolean {
 
 type Step<Message> = StepOf<{ nextQuery: number }, Message>;
 
-/** A quorum has answered the round: the store is asked, once it has applied what was committed then. */
+/** Queries the store at the read index for the reads whose round a quorum has acknowledged. */
 export function endReads<Message>(step: Step<Message>, leader: Requests): void {
   query(step, leader, leader.confirming, leader.readIndex);
   leader.confirming = [];
 }
 
-/** The note by which a leader says that it has answered reads alone: others may know of more that was committed by then. */
+/**
+ * Code of the note that a leader emits when it serves reads under its lease. The trace checker uses it to
+ * detect stale reads.
+ */
 export const readByLease = 'read-by-lease';
 
-/** Answers reads at once, for as long as a lease says that nobody else can lead. */
+/** Serves reads without a confirmation round. The caller must hold a valid lease. */
 export function queryByLease<Message>(
   step: Step<Message>,
   leader: Requests,

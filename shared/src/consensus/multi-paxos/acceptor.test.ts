@@ -36,7 +36,7 @@ describe('phase 1b', () => {
     );
   });
 
-  test('reports the chosen prefix by its length, and only the slots after it in full', () => {
+  test('reports only the length of the chosen prefix, and the proposals in later slots', () => {
     const a = acceptor();
     a.hear('b', accept(2, 1, 'x'));
     a.hear('b', accept(2, 2, 'y', 1));
@@ -79,7 +79,7 @@ describe('phase 1b', () => {
     ]);
   });
 
-  test('refuses other candidates while it leads', () => {
+  test('rejects other candidates while it is the leader', () => {
     const a = electedLeader();
     expect(a.hear('b', prepare(2))).toEqual([['b', { type: 'refused', ballot: 2, promised: 1 }]]);
     expect(to('a', sent(a.deliver('a', prepare(1))))).toMatchObject([{ type: 'promise' }]);
@@ -155,7 +155,7 @@ describe('a heartbeat', () => {
     ]);
   });
 
-  test('of a higher ballot deposes the leader, which tells its clients to retry', () => {
+  test('of a higher ballot deposes the leader, which asks its clients to retry', () => {
     const a = electedLeader();
     a.deliver('z', requests('write', 1, 'x'));
     expect(lines(a.deliver('b', heartbeat(2)))).toEqual([
@@ -194,7 +194,7 @@ describe('a client request at a server that does not lead', () => {
     expect(lines(a.deliver('c', { ...write, hops: 2 }))).toEqual(retry('b'));
   });
 
-  test('is returned once the link to the leader is lost', () => {
+  test('gets a retry response once the link to the leader is lost', () => {
     const a = acceptor();
     a.hear('b', heartbeat(2));
     a.step({ type: 'peerDown', peer: 'c' });

@@ -24,14 +24,16 @@ import {
 } from './state.js';
 
 /**
- * Maximum total size of the accepted values that are not known to be chosen. Several leaders can each leave `openBytesMax` behind, so
- * honest servers can reach it. The first unchosen slot is exempt: choosing it is the only way to free space.
+ * Maximum total size of the accepted values that are not known to be chosen. Several leaders can each leave
+ * `maxOpenBytes` behind, so correct servers can reach it. The first unchosen slot is exempt: choosing it is
+ * the only way to free space.
  */
 const acceptedBytesMax = 2 * openBytesMax;
 
 /**
- * Phase 1b. Once for all slots: it promises to accept nothing below the ballot, and tells what it has accepted in each slot of which it does
- * not know what was chosen. How far it knows belongs to it: who would lead may lack some of that, and must not propose anything there.
+ * Handles Prepare (phase 1b) for all slots at once. The promise reports the proposals accepted in slots not
+ * known to be chosen. It also carries `chosenIndex`, because the new leader must not propose in slots up to
+ * that index.
  */
 export function onPrepare(step: Step, from: NodeId, { ballot, after }: Prepare): void {
   const { state } = step;
@@ -45,7 +47,7 @@ export function onPrepare(step: Step, from: NodeId, { ballot, after }: Prepare):
   resetElectionTimer(step);
   const chosenIndex = lastIndex(state.log);
   const { told, isWhole } = acceptedAfter(state, Math.max(after, chosenIndex));
-  // All that it tells is on disk by then.
+  // Wait until everything that the promise reports is durable.
   promise(
     step,
     from,
@@ -60,7 +62,7 @@ function acceptedAfter(
 ): { readonly told: readonly SlotProposal[]; readonly isWhole: boolean } {
   const told: SlotProposal[] = [];
   let bytes = 0;
-  // Whole numbers come in their order.
+  // Integer keys are enumerated in ascending order.
   for (const [key, proposal] of Object.entries(accepted)) {
     const slot = Number(key);
     if (slot <= after) continue;
@@ -72,7 +74,10 @@ function acceptedAfter(
   return { told, isWhole: true };
 }
 
-/** Phase 2b, for slots that follow one another: those that are on disk are counted by the leader, whatever came before them. */
+/**
+ * Handles Accept (phase 2b) for a run of consecutive slots. It acknowledges them once they are durable, even
+ * if earlier slots are missing.
+ */
 export function onAccept(step: Step, from: NodeId, message: Accept): void {
   const { ballot, slot, values, chosenIndex } = message;
   const { state } = step;
@@ -104,7 +109,10 @@ export function onHeartbeat(step: Step, from: NodeId, message: Heartbeat): void 
   if (round > 0) promise(step, from, { type: 'heard', ballot, round });
 }
 
-/** Takes the word of a ballot's owner, unless it has promised a higher one. */
+/**
+ * Accepts the owner of `ballot` as leader and learns the slots that it reports as chosen. Returns false if
+ * the ballot is invalid or below the promise.
+ */
 function followLeader(step: Step, from: NodeId, ballot: Reign, chosenIndex: number, speed?: Speed): boolean {
   const { state } = step;
   if (!isOwn(state, from, ballot)) return false;
@@ -125,7 +133,10 @@ function followLeader(step: Step, from: NodeId, ballot: Reign, chosenIndex: numb
   return true;
 }
 
-/** Gives up what it was, for this leader or for a ballot that nobody leads yet. Its clients ask the next one. */
+/**
+ * Reverts to the acceptor role and records the new leader, if known. A former leader asks its clients to
+ * retry.
+ */
 export function stepDown(step: Step, leader: NodeId | null): void {
   const { state, effects } = step;
   const { role } = state;
@@ -144,10 +155,10 @@ export function raisePromise(step: Step, ballot: Reign): void {
   writeHardState(step, promisedKey, ballot);
 }
 
-/** Two who prepare at once draw from twice as long a time after each ballot in vain, up to sixteen times. */
+/** Maximum number of times that the upper bound of the election timeout doubles after failed ballots. */
 const doublingsMax = 4;
 
-/** A random time, so that two rarely prepare at once. */
+/** Restarts the election timer with a random timeout, so that two servers rarely start phase 1 together. */
 export function resetElectionTimer(step: Step): void {
   const { random, options, inVain } = step.state;
   const mostMs = options.electionTimeoutMaxMs * 2 ** Math.min(Math.max(0, inVain - 1), doublingsMax);
@@ -155,12 +166,12 @@ export function resetElectionTimer(step: Step): void {
   step.effects.push({ type: 'setTimer', timer: electionTimer, afterMs });
 }
 
-/** The ballot is its sender's, and no lie that would leave no number above it. */
+/** Returns whether the sender owns the ballot and the ballot is not an implausibly large jump. */
 function isOwn(state: MultiPaxosState, from: NodeId, ballot: Reign): boolean {
   return ownerOf(ballot, state.voters) === from && admitJump(state, ballot, state.promised);
 }
 
-/** A refusal binds nobody, and so waits for no write. */
+/** Rejects a ballot. A rejection makes no promise, so it does not wait for a disk write. */
 function refuse(step: Step, to: NodeId, ballot: Reign): void {
   const { promised } = step.state;
   note(step, 'ballot-refused', { to, ballot, promised });

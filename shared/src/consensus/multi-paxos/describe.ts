@@ -2,7 +2,7 @@ import type { MessageInfo } from '../../core/index.js';
 import { describeClientMessage } from '../client/index.js';
 import type { MultiPaxosMessage } from './messages.js';
 
-/** What the screen shows of a message. */
+/** Summarises a Multi-Paxos message for display. */
 export function describe(message: MultiPaxosMessage): MessageInfo {
   switch (message.type) {
     case 'prepare':

@@ -6,7 +6,7 @@ import { type MultiPaxosOptions, parseOptions } from './options.js';
 import { reportRules } from './report-rules.js';
 import { sayings } from './sayings.js';
 
-/** What pages ask of Multi-Paxos. */
+/** The manifest of Multi-Paxos: the metadata that pages need without loading the implementation. */
 export const facts = {
   name: 'multi-paxos',
   kind: 'log',
@@ -15,6 +15,6 @@ export const facts = {
   parseOptions,
   forgery: { strategies: strategiesWhereTrusted },
   bears: {},
-  // Multi-Paxos trusts its nodes: nothing in it has to convince third parties.
+  // Multi-Paxos trusts its nodes, so no message is signed.
   rules: { ofReports: (options) => [...reportRules, ...leaseRules(options)], sayings },
 } satisfies ProtocolFacts<MultiPaxosMessage, MultiPaxosOptions>;

@@ -11,8 +11,8 @@ import { ownerOf } from '../log/index.js';
 import type { MultiPaxosMessage, Value } from './messages.js';
 
 /**
- * How Multi-Paxos' messages are made lies. Nothing in it is signed and everybody is believed: one liar is enough, as a leader that proposes two
- * values in one slot, or as an acceptor that keeps quiet about what it has accepted.
+ * Mutates Multi-Paxos messages for a Byzantine node. Nothing is signed, so one node can violate safety by
+ * proposing two values in a slot or by hiding the values it has accepted.
  */
 export const forgery: Forgery<MultiPaxosMessage> = {
   wordOf,
@@ -58,12 +58,15 @@ function garbled(value: Value, random: RandomState): Value {
   return value === null ? null : otherBytes(value, random);
 }
 
-/** Of several values the last comes first; of a single one a no-op is left, the same for all who hear this story. */
+/**
+ * Reverses the values, or replaces a single value with a no-op. The result is deterministic, so all its
+ * recipients get the same variant.
+ */
 function inOtherOrder(values: readonly Value[]): readonly Value[] {
   return values.length > 1 ? values.toReversed() : [null];
 }
 
-/** Promises every ballot, and accepts whatever is proposed. */
+/** Promises every ballot and accepts every proposal. */
 function agree(message: MultiPaxosMessage): readonly MultiPaxosMessage[] {
   switch (message.type) {
     case 'prepare':

@@ -29,22 +29,25 @@ type Memory = {
   commitIndex: Index;
   appliedIndex: Index;
   handedIndex: Index;
-  /** The highest ballot that it has begun, and in which of its lives. */
+  /** The highest ballot that the node has started, and the incarnation that started it. */
   begun: { readonly ballot: Reign; readonly life: number };
   life: number;
-  /** Writes for which what it says to itself waits. */
+  /** The write that each of the node's messages to itself waits for. */
   readonly ownWords: Map<MultiPaxosMessage, WriteId>;
 };
 type Vote = { readonly value: Value; readonly voters: Set<NodeId> };
 type Found = readonly [rule: RuleName, why: string];
 
-/** Watches what nodes say and have on disk. A majority's disks decide what is chosen, whether or not anybody has heard of it. */
+/**
+ * Checks the Multi-Paxos invariants from the nodes' messages and disks. A value counts as chosen once it is
+ * on a majority's disks, even if no node knows that yet.
+ */
 export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, MultiPaxosMessage> {
   readonly rules = rules;
   readonly #voters: readonly NodeId[];
   readonly #options: MultiPaxosOptions;
   readonly #nodes = new Map<NodeId, Memory>();
-  /** By slot and ballot; forgotten once every node has compacted the slot. */
+  /** The votes by slot and ballot. A slot is pruned once all nodes have compacted it. */
   readonly #votes = new Map<Index, Map<Reign, Vote>>();
   readonly #chosen = new Map<Index, Value>();
   #forgotten: Index = 0;
@@ -83,7 +86,7 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
 
   afterCrash(node: NodeId): void {
     const memory = this.#memoryOf(node);
-    // A write under way may reach the disk or not: the next start's image tells.
+    // A write in progress may or may not survive. The next `start` event shows which did.
     memory.mirror.pending.length = 0;
     memory.ownWords.clear();
     memory.life += 1;
@@ -95,7 +98,7 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
     return memory;
   }
 
-  /** What an acceptor has on its disk it has accepted. */
+  /** Counts each proposal that has become durable on an acceptor as a vote. */
   #countVotes(node: NodeId, written: readonly WrittenValue[]): Found | null {
     for (const { key, value } of written) {
       if (!isSlotKey(key)) continue;
@@ -137,12 +140,12 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
       const { type, ballot } = message;
       if (type === 'promise' || type === 'accepted' || type === 'heard' || type === 'prepare') {
         if (promised < ballot)
-          return ['promise-needs-disk', `${type} of ballot ${ballot} leaves with ${promised} on disk`];
+          return ['promise-needs-disk', `${type} of ballot ${ballot} is sent with ballot ${promised} on disk`];
         if (ballot < kept) return ['promise-kept', `${type} of ballot ${ballot}, after ${kept} was promised`];
       }
       if (type === 'prepare') {
         if (ballot <= memory.begun.ballot && life !== memory.begun.life)
-          return ['new-ballot', `after a restart ${node} begins ballot ${ballot} again`];
+          return ['new-ballot', `${node} reuses ballot ${ballot} after a restart`];
         memory.begun = { ballot, life };
       }
       if (type === 'accepted') {
@@ -159,11 +162,11 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
     after: number,
   ): Found | null {
     for (let at = slot; at < slot + count; at += 1) {
-      // What is chosen there can't change any more, and need not stand there either.
+      // A chosen slot cannot change, so its proposal need not still be on disk.
       if (this.#chosen.has(at) || at <= this.#forgotten) continue;
       const held = valueHeldBy(mirror, after, slotKey(at, this.#options.window)) as SlotProposal | undefined;
       if (held?.slot !== at || held.ballot !== ballot)
-        return ['promise-needs-disk', `slot ${at} is accepted at ${ballot}, and the disk does not hold that`];
+        return ['promise-needs-disk', `slot ${at} is acknowledged in ballot ${ballot} before it is on disk`];
     }
     return null;
   }
@@ -181,10 +184,10 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
         if (chosen === undefined)
           return [
             'chosen-needs-majority',
-            `${node} takes slot ${op.index} for chosen, and no majority holds it`,
+            `${node} treats slot ${op.index} as chosen, but no majority has accepted it`,
           ];
         if (!isSame(chosen, (op.value as Proposal).value))
-          return ['agreement', `${node} has another value than was chosen in slot ${op.index}`];
+          return ['agreement', `${node} has a value other than the chosen one in slot ${op.index}`];
       }
     }
     return null;
@@ -200,7 +203,7 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
         if (index <= this.#forgotten) continue;
         const chosen = this.#chosen.get(index);
         if (chosen === undefined || !isSame(chosen, command))
-          return ['agreement', `slot ${index} is delivered with another value than was chosen`];
+          return ['agreement', `slot ${index} is delivered with a value other than the chosen one`];
       }
     }
     return null;
@@ -217,7 +220,10 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
   }
 }
 
-/** What a node hears of itself is on disk before the node is told that the write is done. */
+/**
+ * Converts a node's message to itself into a `persisted` event, because its delivery proves that the write is
+ * durable.
+ */
 function writtenBy(
   node: NodeId,
   { ownWords }: Memory,
@@ -247,10 +253,10 @@ function freshMemory(): Memory {
   };
 }
 
-/** A new life: what counts for "never back" is what the last one had made durable. */
+/** Resets a node's history after a restart. Monotonicity is then checked against the durable state only. */
 function forgetVolatile(memory: Memory, state: MultiPaxosState): void {
   memory.promised = (memory.mirror.values.get(promisedKey) as Reign | undefined) ?? 0;
-  // Nobody has heard of a ballot that had not reached the disk.
+  // A ballot that never reached the disk was never sent, so it may be reused.
   if (memory.promised < memory.begun.ballot) memory.begun = { ballot: 0, life: 0 };
   memory.commitIndex = 0;
   memory.appliedIndex = 0;
@@ -262,7 +268,7 @@ function checkPromise(memory: Memory, { promised, accepted }: MultiPaxosState): 
     return ['promise-kept', `${promised} after ${memory.promised} was promised`];
   const above = Object.entries(accepted).find(([, { ballot }]) => ballot > promised);
   if (above === undefined) return null;
-  return ['promise-kept', `slot ${above[0]} is accepted at ${above[1].ballot}, above what it has promised`];
+  return ['promise-kept', `slot ${above[0]} is accepted in ballot ${above[1].ballot}, above the promised ballot`];
 }
 
 function checkIndexes(memory: Memory, state: MultiPaxosState): Found | null {

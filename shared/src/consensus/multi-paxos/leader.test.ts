@@ -42,7 +42,7 @@ describe('a write', () => {
     a.settle(proposed);
     expect(lines(a.deliver('b', accepted(1, 1)))).toEqual([
       'write 3: 1 = {ballot 1, value "x"}',
-      'commit, entries [{index 1, reign 1, command "x"}]',
+      'commit, entries [{index 1, epoch 1, command "x"}]',
       'b <- heartbeat, ballot 1, chosenIndex 1, round 0',
       'c <- heartbeat, ballot 1, chosenIndex 1, round 0',
     ]);
@@ -145,7 +145,7 @@ describe('flow control', () => {
 });
 
 describe('the heartbeat timer', () => {
-  test('starts a round at every other server', () => {
+  test('sends a new heartbeat round to every other server', () => {
     expect(lines(electedLeader().fire('heartbeat', 50))).toEqual([
       'heartbeat in 50 ms',
       'b <- heartbeat, ballot 1, chosenIndex 0, round 1',
@@ -178,7 +178,7 @@ describe('the heartbeat timer', () => {
     ]);
   });
 
-  test.each([heard(0), accepted(1, 1)])('keeps a leader for an election timeout after $type', (message) => {
+  test.each([heard(0), accepted(1, 1)])('does not depose a leader within an election timeout of a $type response', (message) => {
     const a = electedLeader();
     a.nowMs += 200;
     a.hear('b', message);
@@ -218,7 +218,7 @@ describe('a read without a lease', () => {
     expect(a.deliver('a', heard(2))).toEqual([]);
   });
 
-  test('needs three of five servers, and is not set back by a late reply', () => {
+  test('needs three of five servers, and is unaffected by a stale reply', () => {
     const a = leaderOfFive(noLease);
     a.wait('heartbeat', 50);
     a.hear('z', requests('read', 1, 'r'));
@@ -270,7 +270,7 @@ test('a deposed leader ignores late replies and results', () => {
   expect(a.step({ type: 'queried', query: 1, index: 0, result: bytes('v') })).toEqual([]);
 });
 
-test('a read by lease waits for the store to apply everything that is chosen', () => {
+test('a lease read waits for the store to apply all chosen values', () => {
   const a = electedLeader();
   a.wait('heartbeat', 50);
   a.hear('b', heard(1));
@@ -281,7 +281,7 @@ test('a read by lease waits for the store to apply everything that is chosen', (
   );
 });
 
-test('two of four servers are no majority for an election, a write or a read', () => {
+test('two of four servers are not a majority for an election, a write or a read', () => {
   const a = new Server({ leaseReads: false }, ['a', 'b', 'c', 'd']);
   /** Returns what `probe` finds after two servers have replied, and after three. */
   const afterReplies = <T>(reply: MultiPaxosMessage, probe: () => T): T[] =>

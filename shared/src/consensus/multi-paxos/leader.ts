@@ -25,7 +25,10 @@ import { appendChosen, handChosen } from './learner.js';
 import { type Accepted, type Heard, sizeOf, type Value } from './messages.js';
 import { heartbeatTimer, type LeadingRole, openBytesMax, type Step, send } from './state.js';
 
-/** `left` are the values that phase 1 has found, from the first slot that is not chosen on; null fills a gap. */
+/**
+ * Starts phase 2 by proposing the values that phase 1 recovered, beginning at the first unchosen slot. A null
+ * value is a no-op that fills a gap.
+ */
 export function beginLeading(step: Step, role: LeadingRole, left: readonly Value[]): void {
   tellLeader(step);
   propose(step, role, left);
@@ -33,7 +36,7 @@ export function beginLeading(step: Step, role: LeadingRole, left: readonly Value
   step.effects.push({ type: 'setTimer', timer: heartbeatTimer, afterMs: step.state.options.heartbeatMs });
 }
 
-/** A server that does not lead passes requests on to the leader, or tells the client to ask again. */
+/** Handles client requests on the leader. Other servers forward them, or ask the client to retry. */
 export function onClientRequests(step: Step, message: ClientRequests): void {
   const { role, leader, options, log } = step.state;
   const { client, hops, requests } = message;
@@ -68,7 +71,7 @@ function proposeWrites(
   );
 }
 
-/** Phase 2a, for the next slots: it waits for none of those before. */
+/** Proposes values in the next free slots (phase 2a), without waiting for earlier slots to be chosen. */
 function propose(step: Step, role: LeadingRole, values: readonly Value[]): void {
   const slots = values.map((value) => {
     const slot = role.nextSlot++;
@@ -79,7 +82,7 @@ function propose(step: Step, role: LeadingRole, values: readonly Value[]): void 
   for (const voter of step.state.voters) sendAccepts(step, role, voter, slots);
 }
 
-/** Slots that follow one another share a message, as far as it has room. */
+/** Sends Accept messages for the given slots, batching consecutive slots up to the message limits. */
 function sendAccepts(step: Step, role: LeadingRole, to: NodeId, slots: readonly Index[]): void {
   const { options, log } = step.state;
   const chosenIndex = lastIndex(log);
@@ -105,12 +108,15 @@ function sendAccepts(step: Step, role: LeadingRole, to: NodeId, slots: readonly 
   flush(next);
 }
 
-/** A slot is chosen once a majority has accepted it, whatever becomes of those before it; the store gets them in order. */
+/**
+ * Counts an acceptor's votes. Slots can be chosen in any order once a majority has accepted them, but are
+ * applied to the store in order.
+ */
 export function onAccepted(step: Step, role: LeadingRole, from: NodeId, message: Accepted): void {
   const { ballot, slot, count } = message;
   if (ballot !== role.ballot) return;
   hear(step, role, from, 0);
-  // Only a liar has accepted more than was proposed.
+  // Clamp the range, because a Byzantine acceptor could acknowledge slots that were never proposed.
   const first = Math.max(slot, lastIndex(step.state.log) + 1);
   for (let at = first; at < Math.min(slot + count, role.nextSlot); at += 1) {
     const open = role.open[at];
@@ -150,7 +156,9 @@ function heartbeat(step: Step, { ballot }: LeadingRole, round: number): void {
   for (const voter of voters) if (voter !== self) send(step, voter, message);
 }
 
-/** Each heartbeat also looks whether a majority still answers, and sends again what was not accepted. */
+/**
+ * Sends heartbeats, resends unacknowledged proposals, and steps down if no majority has responded recently.
+ */
 export function onHeartbeatTimeout(step: Step, role: LeadingRole): void {
   const { state, now } = step;
   const { heartbeatMs, electionTimeoutMaxMs } = state.options;
@@ -173,7 +181,10 @@ export function onHeartbeatTimeout(step: Step, role: LeadingRole): void {
   }
 }
 
-/** As many as a message carries. The others wait for the next heartbeat: a slow link must not get all of them again and again. */
+/**
+ * Returns the leading slots that fit in one message. The rest wait for the next heartbeat, so that
+ * retransmissions do not flood a slow link.
+ */
 function firstOf({ state }: Step, { open }: LeadingRole, slots: readonly Index[]): readonly Index[] {
   const { valuesPerMessageMax, bytesPerMessageMax } = state.options;
   let bytes = 0;
@@ -195,7 +206,7 @@ function hear({ state, now }: Step, { heard }: LeadingRole, from: NodeId, round:
   heard[from] = { at: now, round: Math.max(round, heard[from]?.round ?? 0) };
 }
 
-/** Reads wait for a round of heartbeats that begins after they came, unless a lease holds. */
+/** Serves reads under the lease if possible, and otherwise queues them for the next heartbeat round. */
 function takeReads(step: Step, role: LeadingRole, reads: readonly PendingRead[]): void {
   const { log } = step.state;
   if (canReadByLease(step.state, role.lease, step.now) && knowsChosen(step, role))
@@ -204,7 +215,10 @@ function takeReads(step: Step, role: LeadingRole, reads: readonly PendingRead[])
   startRound(step, role);
 }
 
-/** The store does not show what an earlier leader may have had chosen while that is still open here: until then no read is answered. */
+/**
+ * Returns whether all slots recovered in phase 1 are in the log. Until then the store may lack values chosen
+ * under an earlier leader, so reads must wait.
+ */
 function knowsChosen({ state }: Step, { limboIndex }: LeadingRole): boolean {
   return lastIndex(state.log) >= limboIndex;
 }

@@ -41,7 +41,7 @@ describe('learning from the leader', () => {
     expect(lines(a.deliver('b', heartbeat(2, 2)))).toEqual([
       'election timer reset',
       'write 4: 1 = {ballot 2, value "x"}; 2 = {ballot 2, value "y"}',
-      'commit, entries [{index 1, reign 2, command "x"} {index 2, reign 2, command "y"}]',
+      'commit, entries [{index 1, epoch 2, command "x"} {index 2, epoch 2, command "y"}]',
     ]);
     expect(Object.keys(a.state.accepted)).toEqual(['3']);
   });
@@ -64,7 +64,7 @@ describe('a learn message', () => {
     a.hear('b', accept(2, 2, 'not chosen'));
     expect(lines(a.deliver('c', learn(1, ['x', 'y'], 2, 3)))).toEqual([
       'write 3: 2 = {ballot 3, value "y"}',
-      'commit, entries [{index 2, reign 3, command "y"}]',
+      'commit, entries [{index 2, epoch 3, command "y"}]',
     ]);
     expect(a.state.accepted).toEqual({});
   });
@@ -99,7 +99,7 @@ describe('a fetch', () => {
     ]);
   });
 
-  test('is answered within the message size, before and after a restart', () => {
+  test('is answered within the message size limit, before and after a restart', () => {
     const texts = ['x', 'y', 'z'].map((letter) => letter.repeat(330));
     const a = learnerOf(texts, { bytesPerMessageMax: 1_024 });
     expect(a.hear('c', fetch(1))).toEqual([['c', learn(1, texts.slice(0, 2), 3)]]);
@@ -126,7 +126,7 @@ describe('taking a snapshot', () => {
     const a = snapshotting();
     expect(a.state.log.offset).toBe(0);
     a.step({ type: 'snapshotTaken', index: 3 });
-    expect(a.state.log).toMatchObject({ offset: 2, covered: { ballot: 2 } });
+    expect(a.state.log).toMatchObject({ offset: 2, offsetPosition: { ballot: 2 } });
     expect(a.hear('c', fetch(3))).toEqual([['c', learn(3, ['z'], 3, 3)]]);
   });
 
@@ -143,7 +143,7 @@ describe('taking a snapshot', () => {
     expect(fetchAll()).toEqual([transfer('b'), []]);
   });
 
-  test('ignores a snapshot that arrives meanwhile', () => {
+  test('ignores an incoming snapshot while writing its own', () => {
     expect(receiveSnapshot(snapshotting(), 9)).toEqual([]);
   });
 });
@@ -159,11 +159,11 @@ describe('installing a snapshot', () => {
     a.step({ type: 'snapshotInstalled', index: 5 });
     expect(a.state).toMatchObject({
       appliedIndex: 5,
-      log: { offset: 5, covered: { ballot: 2 }, entries: [] },
+      log: { offset: 5, offsetPosition: { ballot: 2 }, entries: [] },
     });
     expect(Object.keys(a.state.accepted)).toEqual(['6']);
     expect(lines(a.deliver('b', heartbeat(2, 7))).slice(-2)).toEqual([
-      'commit, entries [{index 6, reign 2, command "6"}]',
+      'commit, entries [{index 6, epoch 2, command "6"}]',
       'b <- fetch, from 7',
     ]);
   });
@@ -180,7 +180,7 @@ describe('installing a snapshot', () => {
     expect(a.hear('b', heartbeat(2, 5))).toEqual([['b', fetch(2)]]);
   });
 
-  test('keeps a candidate from leading with the log that is being replaced', () => {
+  test('prevents a candidate from becoming leader until the installation ends', () => {
     const a = new Server();
     a.wait('election', 300);
     receiveSnapshot(a, 5);
@@ -195,7 +195,7 @@ describe('installing a snapshot', () => {
   });
 });
 
-test('reports as durable what a restart or an installed snapshot has put on disk', () => {
+test('updates the observed durable index after a restart and after installing a snapshot', () => {
   const a = learnerOf(['x', 'y']);
   a.restart();
   expect(observe(a.state).detail).toMatchObject({ durableIndex: 2 });
@@ -210,7 +210,7 @@ describe('a restart', () => {
     a.hear('b', accept(2, 1, 'x'));
     a.hear('b', accept(2, 2, 'y', 1));
     expect(lines(a.restart())).toEqual([
-      'commit, entries [{index 1, reign 2, command "x"}]',
+      'commit, entries [{index 1, epoch 2, command "x"}]',
       'election timer reset',
     ]);
     expect(a.state.accepted).toEqual({ 2: { ballot: 2, value: bytes('y') } });
@@ -221,7 +221,7 @@ describe('a restart', () => {
     const snapshot = { index: 3, meta: { ballot: 2, compactedIndex: 2, compactedBallot: 1 } };
     const log = [3, 4].map((index) => ({ index, value: { ballot: 2, value: bytes(`${index}`) } }));
     expect(lines(a.step({ type: 'start', disk: { ...emptyDisk, snapshot, log } }))).toEqual([
-      'commit, entries [{index 4, reign 2, command "4"}]',
+      'commit, entries [{index 4, epoch 2, command "4"}]',
       'election timer reset',
     ]);
     expect(a.state.log.covered).toEqual({ ballot: 1 });

@@ -17,7 +17,7 @@ import {
 import { type Fetch, type Learn, type Proposal, type Snapshot, sizeOf } from './messages.js';
 import { type Step, send } from './state.js';
 
-/** What a value takes in a message besides its own bytes, at most. */
+/** Upper bound on the bytes that an entry's field names add to its value in a message. */
 const fieldsBytes = 24;
 
 /** Returns an upper bound on the size of a log entry in a message. */
@@ -25,10 +25,13 @@ export function entrySize({ value }: Proposal): number {
   return fieldsBytes + sizeOf(value);
 }
 
-/** The next slot is chosen. It goes into the log, on disk and to the store, and makes room for one that is a window later. */
+/**
+ * Appends the next chosen value to the log and persists it. This frees its disk key for the slot one window
+ * later.
+ */
 export function appendChosen(step: Step, { ballot, value }: Proposal): void {
   const { state } = step;
-  // One that was learnt from somebody behind may come under an older ballot: along the log they rise.
+  // A value learned from a lagging server may have an older ballot. Ballots in the log must not decrease.
   const entry = { ballot: Math.max(ballot, lastPosition(state.log).ballot), value };
   const index = appendEntry(state.log, entry, entry.ballot, entrySize(entry));
   writeEntry(step, index, entry);
@@ -40,7 +43,10 @@ export function handChosen(step: Step): void {
   commitEntries(step, step.state.log, lastIndex(step.state.log), read);
 }
 
-/** Up to `chosenIndex` all is chosen that the ballot's leader proposed: what was accepted from it is that. */
+/**
+ * Learns the slots up to `chosenIndex` whose values were accepted in the leader's `ballot`, since those
+ * values are the chosen ones.
+ */
 export function learnAccepted(step: Step, ballot: Reign, chosenIndex: Index): void {
   const { state } = step;
   if (state.installing !== null) return;
@@ -52,7 +58,10 @@ export function learnAccepted(step: Step, ballot: Reign, chosenIndex: Index): vo
   handChosen(step);
 }
 
-/** Asks for what this server lacks, again where the answer was lost. */
+/**
+ * Requests the chosen values that this server lacks, at most once per heartbeat interval until it gets a
+ * response.
+ */
 export function fetchMissing(step: Step, from: NodeId): void {
   const { state, now } = step;
   const { fetchedAt, installing, options, log } = state;
@@ -66,7 +75,7 @@ export function onFetch(step: Step, to: NodeId, { from }: Fetch): void {
   const chosenIndex = lastIndex(log);
   if (from > chosenIndex + 1 || transfers.includes(to)) return;
   if (from <= log.offset) {
-    assert(snapshot !== null, 'a log is compacted only behind a snapshot');
+    assert(snapshot !== null, 'a compacted log has a snapshot');
     transfers.push(to);
     const { index, meta } = snapshot;
     step.effects.push({
@@ -80,7 +89,10 @@ export function onFetch(step: Step, to: NodeId, { from }: Fetch): void {
   send(step, to, { type: 'learn', from, chosen: entries, chosenIndex });
 }
 
-/** What is chosen is so under every ballot, whoever tells it. */
+/**
+ * Appends the chosen values fetched from another server. A chosen value is final, so its ballot and sender do
+ * not matter.
+ */
 export function onLearn(step: Step, sender: NodeId, { from, chosen, chosenIndex }: Learn): void {
   const { state } = step;
   const next = lastIndex(state.log) + 1;
@@ -102,10 +114,10 @@ export function onSnapshot(step: Step, { index, ballot }: Snapshot): void {
   effects.push({ type: 'installSnapshot', index, meta, ops });
 }
 
-/** The store stands at the snapshot, and so does the disk. */
+/** Resets the log to the snapshot once it is in the store and on disk. */
 export function onSnapshotInstalled({ state }: Step): void {
   const { installing, log, durability, accepted } = state;
-  assert(installing !== null, 'a snapshot that was installed had been asked for');
+  assert(installing !== null, 'a snapshotInstalled event follows an installSnapshot effect');
   const { index, meta } = installing;
   startAt(state, installing);
   resetTo(log, index, { ballot: meta.ballot });
@@ -126,7 +138,7 @@ export function takeSnapshotIfDue(step: Step): void {
 
 function ballotAt({ state: { log } }: Step, index: Index): Reign {
   const position = positionAt(log, index);
-  assert(position !== null, 'the log reaches back to what is compacted');
+  assert(position !== null, 'the ballots at the snapshot and compaction indexes are known');
   return position.ballot;
 }
 

@@ -4,7 +4,7 @@ import type { MultiPaxosMessage } from './messages.js';
 import { accepted, promise, Server, to } from './testing/server.js';
 
 const leases = { leaseReads: true, clockDriftPercent: 25 };
-/** Of the 150 ms that granters promise. */
+/** The leader's lease duration for a follower's grant of 150 ms. */
 const leaseMs = 150 / 1.25;
 
 const read: MultiPaxosMessage = {
@@ -23,7 +23,7 @@ const heartbeat = (ballot: number): MultiPaxosMessage => ({
   round: 1,
 });
 
-/** Node `a` of three leads with ballot 1, and has just sent heartbeat 1. */
+/** Creates leader `a` of three with ballot 1, just after it has sent heartbeat round 1. */
 function leading(options: object = leases): Server {
   const a = new Server(options);
   a.wait('election', 300);
@@ -32,7 +32,7 @@ function leading(options: object = leases): Server {
   return a;
 }
 
-/** True when a read is answered without asking anybody. */
+/** Sends a read after `afterMs` and returns whether the leader serves it without contacting the acceptors. */
 function answersAlone(a: Server, afterMs: number): boolean {
   a.nowMs += afterMs;
   return a.deliver('b', read).some(({ type }) => type === 'query');
@@ -41,8 +41,8 @@ function answersAlone(a: Server, afterMs: number): boolean {
 const answerTo = (a: Server, from: string, ballot: number): string | undefined =>
   to(from, a.hear(from, prepare(ballot)))[0]?.type;
 
-describe('a lease at its holder', () => {
-  test('expiry on promise: counts from when the heartbeat was sent that a majority has answered, and is shorter by the drift', () => {
+describe('the leader’s lease', () => {
+  test('lasts from when the acknowledged heartbeat was sent, shortened by the drift bound', () => {
     const a = leading();
     expect(answersAlone(a, 0)).toBe(false);
     const b = leading();
@@ -52,14 +52,14 @@ describe('a lease at its holder', () => {
     expect(answersAlone(b, 1)).toBe(false);
   });
 
-  test('expiry on guard: an answer that comes when the lease would be over grants none', () => {
+  test('is not granted by an acknowledgement that arrives after it would have expired', () => {
     const a = leading();
     a.nowMs += leaseMs;
     a.hear('b', heard(1));
     expect(answersAlone(a, 0)).toBe(false);
   });
 
-  test('is renewed by each heartbeat that is answered', () => {
+  test('is renewed by each acknowledged heartbeat', () => {
     const a = leading();
     a.hear('b', heard(1));
     a.wait('heartbeat', 50);
@@ -67,7 +67,7 @@ describe('a lease at its holder', () => {
     expect(answersAlone(a, leaseMs - 1)).toBe(true);
   });
 
-  test('answers nothing that a slot would change which phase 1 has found and nobody has seen chosen', () => {
+  test('serves no reads until the slots recovered in phase 1 are chosen', () => {
     const a = new Server(leases);
     a.wait('election', 300);
     a.wait('election', 300);
@@ -79,7 +79,7 @@ describe('a lease at its holder', () => {
     expect(answersAlone(a, 1)).toBe(true);
   });
 
-  test('revoke: ends as soon as its holder hears of a higher ballot, and is earned anew under one above that', () => {
+  test('ends when the leader learns of a higher ballot, and must be acquired again in its next ballot', () => {
     const a = leading();
     a.hear('b', heard(1));
     expect(answersAlone(a, 1)).toBe(true);
@@ -87,14 +87,14 @@ describe('a lease at its holder', () => {
     expect(answersAlone(a, 1)).toBe(false);
     a.hear('b', promise(4));
     a.wait('heartbeat', 50);
-    // What was said to its earlier ballot grants nothing now.
+    // An acknowledgement for the previous ballot no longer grants a lease.
     a.hear('b', heard(1));
     expect([a.state.role.name, answersAlone(a, 1)]).toEqual(['leading', false]);
     a.hear('b', heard(1, 4));
     expect(answersAlone(a, 1)).toBe(true);
   });
 
-  test('ends when its clock is not to be trusted, heartbeats on their way included', () => {
+  test('ends on a clock jump, and is not renewed by heartbeats sent before it', () => {
     const a = leading();
     a.hear('b', heard(1));
     a.wait('heartbeat', 50);
@@ -103,15 +103,15 @@ describe('a lease at its holder', () => {
     expect(answersAlone(a, 1)).toBe(false);
   });
 
-  test('is none where the options have none: each read asks a majority', () => {
+  test('is not used when lease reads are off', () => {
     const a = leading({ leaseReads: false });
     a.hear('b', heard(1));
     expect(answersAlone(a, 1)).toBe(false);
   });
 });
 
-describe('who has granted a lease', () => {
-  test('expiry on promise: helps nobody but its holder to lead until it has run out, whatever becomes of the link to it', () => {
+describe('an acceptor that has granted a lease', () => {
+  test('rejects other candidates until the grant expires, even if the link to the leader is lost', () => {
     const a = new Server(leases);
     a.hear('b', heartbeat(2));
     a.step({ type: 'peerDown', peer: 'b' });
@@ -130,14 +130,14 @@ describe('who has granted a lease', () => {
     expect(answerTo(a, 'c', 3)).toBe('refused');
   });
 
-  test('promises its holder a higher ballot at once', () => {
+  test('immediately promises a higher ballot to the lease holder', () => {
     const a = new Server(leases);
     a.hear('b', heartbeat(2));
     expect(answerTo(a, 'b', 5)).toBe('promise');
     expect(answerTo(a, 'c', 6)).toBe('refused');
   });
 
-  test('grants one to the leader of a higher ballot, and to the earlier one none any more', () => {
+  test('moves its grant to the leader of a higher ballot and rejects the previous leader', () => {
     const a = new Server(leases);
     a.hear('b', heartbeat(2));
     expect(a.hear('c', heartbeat(3))).toEqual([['c', heard(1, 3)]]);
@@ -145,7 +145,7 @@ describe('who has granted a lease', () => {
     expect([answerTo(a, 'b', 5), answerTo(a, 'c', 6)]).toEqual(['refused', 'promise']);
   });
 
-  test('waits a whole one out after a restart and after a sleep, before it helps anybody, itself included', () => {
+  test('neither promises nor starts a ballot for a whole grant after a restart or a sleep', () => {
     for (const disturb of [
       (a: Server) => a.restart('b', 'c'),
       (a: Server) => a.step({ type: 'clockJumped', byMs: 60_000 }),
@@ -160,7 +160,7 @@ describe('who has granted a lease', () => {
     }
   });
 
-  test('grants one at once after a restart to who leads already: others have elected it, and they have waited', () => {
+  test('grants a lease to an established leader immediately after a restart', () => {
     const a = new Server(leases);
     a.restart('b', 'c');
     expect(a.hear('c', heartbeat(3))).toEqual([['c', heard(1, 3)]]);
@@ -174,7 +174,7 @@ describe('who has granted a lease', () => {
     expect(answerTo(a, 'c', 3)).toBe('refused');
   });
 
-  test('has nothing to wait for where there are no leases', () => {
+  test('drops its grant when the link to the leader fails and lease reads are off', () => {
     const a = new Server({ leaseReads: false });
     a.hear('b', heartbeat(2));
     a.step({ type: 'peerDown', peer: 'b' });

@@ -4,22 +4,26 @@ import { type ClientMessage, clientSchemas, commandSchema } from '../client/inde
 import { type Speed, speedSchema } from '../log/index.js';
 import { commandsMax } from './options.js';
 
-/** A change of the store, in its sessions' envelope; null for a no-op, which fills a gap. */
+/**
+ * The value of a Multi-Paxos slot: an encoded store command with its session envelope, or null for a no-op
+ * that fills a gap.
+ */
 export type Value = Uint8Array | null;
 
 /** Returns the size of a value in bytes: 0 for a no-op or an empty slot. */
 export function sizeOf(value: Value | undefined): number {
   return value?.length ?? 0;
 }
-/** What an acceptor has accepted last in a slot. */
+/** A value together with the ballot in which an acceptor accepted it. */
 export type Proposal = { readonly ballot: Reign; readonly value: Value };
 export type SlotProposal = Proposal & { readonly slot: Index };
 
-/** Phase 1a: asks for a promise, and for what was accepted in slots after `after`; one message covers them all. */
+/** Phase 1a: asks for a promise, and for the proposals accepted in all slots after `after`. */
 export type Prepare = { readonly type: 'prepare'; readonly ballot: Reign; readonly after: Index };
 /**
- * Phase 1b: accepts nothing below the ballot any more. It knows what is chosen up to `chosenIndex`, and `accepted` is what it has accepted
- * behind that. `isWhole`: there is no more of it than fits here.
+ * Phase 1b: promises to accept no lower ballot. The sender knows the chosen values up to `chosenIndex`, and
+ * `accepted` lists its proposals in later slots. `isWhole` is false if more proposals remain than fit in this
+ * message.
  */
 export type Promised = {
   readonly type: 'promise';
@@ -28,9 +32,15 @@ export type Promised = {
   readonly accepted: readonly SlotProposal[];
   readonly isWhole: boolean;
 };
-/** It has promised a higher ballot, or hears the leader of one: `promised` is the highest that it knows. */
+/**
+ * Rejects a ballot because the acceptor has promised a higher one or has an active leader. `promised` is its
+ * current promise.
+ */
 export type Refused = { readonly type: 'refused'; readonly ballot: Reign; readonly promised: Reign };
-/** Phase 2a, for slots that follow one another. Everything up to `chosenIndex` is chosen. */
+/**
+ * Phase 2a: proposes values for consecutive slots starting at `slot`. It also reports that all slots up to
+ * `chosenIndex` are chosen.
+ */
 export type Accept = {
   readonly type: 'accept';
   readonly ballot: Reign;
@@ -38,14 +48,14 @@ export type Accept = {
   readonly values: readonly Value[];
   readonly chosenIndex: Index;
 };
-/** Phase 2b: so many slots from `slot` on are on its disk, accepted at this ballot. */
+/** Phase 2b: confirms that `count` slots starting at `slot` are accepted in `ballot` and durable. */
 export type Accepted = {
   readonly type: 'accepted';
   readonly ballot: Reign;
   readonly slot: Index;
   readonly count: number;
 };
-/** Says that the leader is there, and what is chosen. Above 0, `round` asks for an answer. */
+/** The leader's heartbeat, which carries its chosen index. A `round` above 0 requests an acknowledgement. */
 export type Heartbeat = {
   readonly type: 'heartbeat';
   readonly ballot: Reign;
@@ -54,9 +64,9 @@ export type Heartbeat = {
   /** The speed of the leader's clock, which decides how long the receiver's lease grant lasts. Absent means real time. */
   readonly speed?: Speed;
 };
-/** Still promises no higher ballot than this one. */
+/** Acknowledges a heartbeat round, confirming that the sender has promised no higher ballot. */
 export type Heard = { readonly type: 'heard'; readonly ballot: Reign; readonly round: number };
-/** A learner lacks what is chosen from `from` on. */
+/** A learner's request for the chosen values from slot `from` onwards. */
 export type Fetch = { readonly type: 'fetch'; readonly from: Index };
 export type Learn = {
   readonly type: 'learn';
@@ -64,10 +74,13 @@ export type Learn = {
   readonly chosen: readonly Proposal[];
   readonly chosenIndex: Index;
 };
-/** The log no longer reaches back so far. The host moves the snapshot itself; this arrives when all of it is there. */
+/**
+ * Accompanies a snapshot sent in place of compacted slots. The runtime delivers it once all the snapshot's
+ * data has arrived.
+ */
 export type Snapshot = { readonly type: 'snapshot'; readonly index: Index; readonly ballot: Reign };
 
-/** What servers say to each other. */
+/** A message between Multi-Paxos servers. */
 export type ServerMessage =
   | Prepare
   | Promised
@@ -86,11 +99,11 @@ const place = v.pipe(number, v.minValue(1));
 const value = v.nullable(commandSchema);
 const proposal = { ballot: number, value };
 
-/** As it stands in messages and on disks. */
+/** Validates a proposal in a message or on disk. */
 export const proposalSchema = v.strictObject(proposal);
 export const slotProposalSchema = v.strictObject({ ...proposal, slot: place });
 
-/** Checks a decoded frame's body. Throws `MessageError` with the reason when it is no message of Multi-Paxos'. */
+/** Validates a decoded frame body as a Multi-Paxos message. Throws `MessageError` if it is invalid. */
 export const parseMessage = messageParser<MultiPaxosMessage>('Multi-Paxos', {
   ...clientSchemas,
   prepare: v.strictObject({ type: v.literal('prepare'), ballot: place, after: number }),

@@ -8,19 +8,20 @@ const log = ({ state }: Server): readonly (string | null)[] =>
   state.log.entries.map(({ value }) => (value === null ? null : String.fromCharCode(...value)));
 
 describe('a new leader', () => {
-  test('needs a majority of promises for all slots at once, and proposes again what may have been chosen', () => {
+  test('re-proposes the highest reported value in each slot once a majority has promised', () => {
     const a = new Server({}, ['a', 'b', 'c', 'd', 'e']);
     a.wait('election', 300);
     expect(to('b', a.wait('election', 300))).toEqual([{ type: 'prepare', ballot: 6, after: 0 }]);
     const told = (slot: number, ballot: number, text: string) => ({ slot, ballot, value: bytes(text) });
     expect(a.hear('b', promise(6, 0, [told(1, 3, 'higher'), told(3, 2, 'third')]))).toEqual([]);
     const [proposed] = to('b', a.hear('c', promise(6, 0, [told(1, 2, 'lower')])));
-    // Of the majority nobody has accepted anything in slot 2, so nothing can be chosen there: a no-op closes the gap.
+    // No acceptor in the majority has a value in slot 2, so none can be chosen there and a no-op fills the
+    // gap.
     const values = [bytes('higher'), null, bytes('third')];
     expect(proposed).toEqual({ type: 'accept', ballot: 6, slot: 1, values, chosenIndex: 0 });
   });
 
-  test('counts a promise once it has told all that was accepted', () => {
+  test('counts a promise only after all its parts have arrived', () => {
     const a = new Server();
     a.wait('election', 300);
     a.wait('election', 300);
@@ -32,7 +33,7 @@ describe('a new leader', () => {
     expect(proposed).toMatchObject({ type: 'accept', slot: 1, values: [bytes('1'), bytes('2')] });
   });
 
-  test('that lacks what is chosen learns it first, and proposes nothing there', () => {
+  test('fetches missing chosen values first and does not propose in their slots', () => {
     const a = new Server();
     a.wait('election', 300);
     expect(a.hear('b', promise(1, 2))).toEqual([['b', { type: 'fetch', from: 1 }]]);
@@ -42,7 +43,7 @@ describe('a new leader', () => {
     expect([a.state.role.name, log(a)]).toEqual(['leading', ['x', 'y']]);
   });
 
-  test('that hears two answers of one acceptor in the wrong order goes by the one that knows more', () => {
+  test('keeps the higher chosen index when an acceptor’s promises arrive out of order', () => {
     const a = new Server({}, ['a', 'b', 'c', 'd', 'e']);
     a.wait('election', 300);
     a.hear('b', promise(1, 3));
@@ -50,7 +51,7 @@ describe('a new leader', () => {
     expect(a.hear('c', promise(1, 0))).toEqual([['b', { type: 'fetch', from: 1 }]]);
   });
 
-  test('heeds nothing that comes late of what it has asked for before', () => {
+  test('ignores late responses to fetches from before its election', () => {
     const a = new Server();
     a.wait('election', 300);
     a.hear('b', promise(1));
@@ -65,7 +66,7 @@ describe('a new leader', () => {
     expect(late).toEqual([]);
   });
 
-  test('answers no read while something is open that an earlier leader may have had chosen', () => {
+  test('serves no read until the slots recovered in phase 1 are chosen', () => {
     const a = new Server();
     a.wait('election', 300);
     a.wait('election', 300);
@@ -83,7 +84,7 @@ describe('a new leader', () => {
     expect(asks(a.deliver('b', heard))).toBe(true);
   });
 
-  test('heeds nothing that a liar says of slots out of everybody’s reach', () => {
+  test('ignores a Byzantine acceptor’s reports about slots far beyond the window', () => {
     const a = new Server();
     a.wait('election', 300);
     const far = { slot: 2 ** 40, ballot: 1, value: bytes('far') };
@@ -92,7 +93,7 @@ describe('a new leader', () => {
     expect([a.state.role.name, a.state.log.entries]).toEqual(['leading', []]);
   });
 
-  test('after a restart takes a ballot that it has never begun', () => {
+  test('uses a new ballot after a restart', () => {
     const a = new Server();
     a.wait('election', 300);
     a.restart('b', 'c');
@@ -115,7 +116,7 @@ describe('slots', () => {
     requests: [{ request: number, mode: 'write', body: bytes(body) }],
   });
 
-  test('are chosen in any order, and applied in theirs', () => {
+  test('can be chosen out of order but enter the log in order', () => {
     const a = leading();
     for (const [number, body] of ['one', 'two'].entries()) a.deliver('b', request(number + 1, body));
     a.hear('c', accepted(1, 2));
@@ -126,7 +127,7 @@ describe('slots', () => {
     expect(log(a)).toEqual(['one', 'two']);
   });
 
-  test('are chosen by a majority at one ballot, in which each acceptor counts once', () => {
+  test('are chosen by a majority of distinct acceptors in the same ballot', () => {
     const a = new Server({}, ['a', 'b', 'c', 'd', 'e']);
     a.wait('election', 300);
     for (const node of ['b', 'c']) a.hear(node, promise(1));
@@ -140,7 +141,7 @@ describe('slots', () => {
     expect(log(a)).toEqual(['x']);
   });
 
-  test('are learnt without a gap', () => {
+  test('are learned only in order, without gaps or duplicates', () => {
     const a = new Server();
     a.hear('b', { type: 'heartbeat', ballot: 2, chosenIndex: 3, round: 0 });
     const learn = (from: number, text: string): MultiPaxosMessage => ({
@@ -156,7 +157,7 @@ describe('slots', () => {
     expect(log(a)).toEqual(['first']);
   });
 
-  test('beyond the window wait for those before them', () => {
+  test('are not accepted beyond the window', () => {
     const a = new Server({ window: 2 });
     expect(a.hear('b', accept(2, 3, 'too far'))).toEqual([]);
     expect(a.hear('b', accept(2, 2, 'second'))).toEqual([['b', accepted(2, 2)]]);
@@ -164,7 +165,7 @@ describe('slots', () => {
 });
 
 describe('an acceptor', () => {
-  test('promises nothing below what it has promised', () => {
+  test('rejects a Prepare below its promised ballot', () => {
     const a = new Server();
     a.nowMs += 150;
     expect(a.hear('b', { type: 'prepare', ballot: 5, after: 0 })).toMatchObject([['b', { type: 'promise' }]]);
@@ -173,20 +174,20 @@ describe('an acceptor', () => {
     ]);
   });
 
-  test('says what it has accepted once that is on disk', () => {
+  test('sends Accepted only once the value is on disk', () => {
     const a = new Server();
     a.deliver('b', accept(2, 1, 'x'));
     const effects = a.deliver('b', accept(2, 2, 'y'));
-    // Behind its promise, which another write holds.
+    // The reply waits for the latest write, which follows the write of the promise.
     const { lastWrite } = a.state.durability;
     expect(effects).toContainEqual({ type: 'send', to: 'b', message: accepted(2, 2), after: lastWrite });
   });
 
-  test('keeps its promise, and what it has accepted in each slot, through a restart', () => {
+  test('remembers its promise and each slot’s accepted proposal across a restart', () => {
     const a = new Server();
     a.hear('b', accept(2, 1, 'x'));
     a.hear('b', accept(2, 3, 'z'));
-    // A higher ballot replaces one slot alone.
+    // The higher ballot replaces only slot 1.
     a.hear('c', accept(3, 1, 'y'));
     a.restart('b', 'c');
     a.nowMs += 150;
@@ -201,14 +202,14 @@ describe('an acceptor', () => {
     });
   });
 
-  test('holds no more than two leaders may have open: only a liar sends more', () => {
+  test('stops accepting values at twice the leader’s open-byte limit', () => {
     const a = new Server();
     const values = Array.from({ length: 9 }, () => new Uint8Array(1024 * 1024));
     const said = a.hear('b', { type: 'accept', ballot: 2, slot: 1, values, chosenIndex: 0 });
     expect(said).toEqual([['b', accepted(2, 1, 8)]]);
   });
 
-  test('helps nobody else to lead while it hears a leader', () => {
+  test('rejects other candidates while its leader is active', () => {
     const a = new Server();
     a.hear('b', accept(2, 1, 'x'));
     expect(to('c', a.hear('c', { type: 'prepare', ballot: 3, after: 0 }))).toMatchObject([
@@ -220,7 +221,7 @@ describe('an acceptor', () => {
     ]);
   });
 
-  test('takes for chosen what the leader says, where it has that from the same ballot; else it asks', () => {
+  test('fetches a chosen slot unless it accepted that slot in the leader’s own ballot', () => {
     const a = new Server();
     a.hear('b', accept(2, 1, 'x'));
     a.nowMs += 500;

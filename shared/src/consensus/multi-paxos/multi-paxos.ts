@@ -27,7 +27,10 @@ import { leadIfPromised, onPromise, onRefused, prepare } from './proposer.js';
 import { recover } from './recovery.js';
 import { createState, electionTimer, heartbeatTimer, type MultiPaxosState, type Step } from './state.js';
 
-/** A server of Multi-Paxos: proposer, acceptor and learner in one, which speak to each other as they do to others. */
+/**
+ * The Multi-Paxos server Process. It acts as proposer, acceptor and learner, and these roles exchange
+ * messages even within one node.
+ */
 export const multiPaxosServer: Process<MultiPaxosState, MultiPaxosMessage, MultiPaxosOptions> = {
   create: createState,
   step,
@@ -51,7 +54,7 @@ function handle(step: Step, event: ProcessEvent<MultiPaxosMessage>): void {
       waitOutLease(state, event.now, null);
       return resetElectionTimer(step);
     case 'deliver':
-      // Without its snapshot it says nothing.
+      // Ignore a snapshot message that arrives without snapshot data.
       if (event.message.type === 'snapshot' && event.snapshot === undefined) return;
       return onDeliver(step, event.from, event.message);
     case 'timeout':
@@ -81,7 +84,7 @@ function handle(step: Step, event: ProcessEvent<MultiPaxosMessage>): void {
     case 'snapshotSent':
       state.transfers.splice(0, state.transfers.length, ...state.transfers.filter((to) => to !== event.to));
       return;
-    // Requests come through the client Process.
+    // Requests arrive as messages from the client Process.
     default:
       return;
   }
@@ -139,7 +142,8 @@ function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void
       return onRefused(step, message);
     case 'fetch':
       return onFetch(step, from, message);
-    // A leader knows all that is chosen by others. What it has asked for before must not come into its own slots' way.
+    // A leader already has everything chosen under earlier ballots. A late response to an earlier fetch must
+    // not overwrite its open slots.
     case 'learn':
       if (role.name !== 'leading') onLearn(step, from, message);
       if (role.name === 'preparing') leadIfPromised(step, role);

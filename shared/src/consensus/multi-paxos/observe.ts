@@ -3,15 +3,15 @@ import { countOpen } from '../client/index.js';
 import { lastIndex } from '../log/index.js';
 import type { MultiPaxosState } from './state.js';
 
-/** The ballot shown is the highest that it has promised: it never falls. */
+/** Returns the server's role, leader and ballot. The ballot is its highest promise, which never decreases. */
 export function standing({ role, promised, leader }: MultiPaxosState): Standing {
   return { role: role.name, reign: promised, leader };
 }
 
-/** What the screen shows: as its log, what is chosen. */
+/** Summarises a Multi-Paxos server for display. The log shown contains only chosen values. */
 export function observe(state: MultiPaxosState): Observation {
   const { log, role, accepted, voters } = state;
-  // Whole numbers come in their order.
+  // Integer keys are enumerated in ascending order.
   const open = Object.entries(accepted).slice(0, slotsShownMax);
   return {
     ...standing(state),

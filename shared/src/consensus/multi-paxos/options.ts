@@ -1,27 +1,32 @@
 import { nextChance, nextInt, OptionsError, parseNamed, pick, type RandomState } from '../../core/index.js';
 import { type ClientOptions, checkClientOptions, clientOptions, drawClientOptions } from '../client/index.js';
 
-/** Values in one message. */
+/** Hard limit on the number of values in one message. */
 export const commandsMax = 4_096;
 
-/** Times are in ms of the lab's clock. */
+/** The options of Multi-Paxos. Durations are in milliseconds of cluster time. */
 export type MultiPaxosOptions = ClientOptions & {
-  /** Whoever hears no leader for a random time between these two prepares a ballot. */
+  /** Lower bound of the random time that a server waits for a leader's message before it starts a ballot. */
   readonly electionTimeoutMinMs: number;
   readonly electionTimeoutMaxMs: number;
   readonly heartbeatMs: number;
-  /** A leader answers reads alone while a majority has promised to help nobody else to lead. */
+  /** Lets the leader serve reads locally while it holds a lease from a majority. */
   readonly leaseReads: boolean;
-  /** By how much the rates of two nodes' clocks may differ; beyond it a lease may give a stale read. */
+  /**
+   * Maximum assumed difference between two nodes' clock rates, in per cent. Greater drift can cause stale
+   * lease reads.
+   */
   readonly clockDriftPercent: number;
-  /** Slots that a leader may have open, from the first that is not chosen on. */
+  /** Maximum number of slots that a leader may have open, counted from the first unchosen slot. */
   readonly window: number;
   readonly valuesPerMessageMax: number;
   readonly bytesPerMessageMax: number;
   readonly snapshotEverySlots: number;
-  /** Slots kept behind a snapshot, so that a learner a little behind needs none. */
+  /**
+   * Number of slots retained after a snapshot, so that a slightly lagging learner does not need the snapshot.
+   */
   readonly snapshotTrailingSlots: number;
-  /** Requests a leader holds unanswered; beyond, `busy`. */
+  /** Maximum number of pending requests at the leader. Further requests get a `busy` response. */
   readonly pendingRequestsMax: number;
 };
 
@@ -40,18 +45,21 @@ export const ranges = {
   ...clientOptions,
 } as const;
 
-/** Checks what a user gave and fills in defaults. Throws `OptionsError` with what to do. */
+/**
+ * Validates user-supplied Multi-Paxos options and fills in defaults. Throws `OptionsError` if they are
+ * invalid.
+ */
 export function parseOptions(given: unknown): MultiPaxosOptions {
   const options = parseNamed('Multi-Paxos', ranges, given);
   const { electionTimeoutMinMs: min, electionTimeoutMaxMs: max, heartbeatMs } = options;
   if (min > max) throw new OptionsError('electionTimeoutMinMs must not be above electionTimeoutMaxMs.');
   if (2 * heartbeatMs > min)
-    throw new OptionsError('electionTimeoutMinMs must be twice heartbeatMs at least.');
+    throw new OptionsError('electionTimeoutMinMs must be at least twice heartbeatMs.');
   checkClientOptions(options);
   return options;
 }
 
-/** Options for one seed of the simulator: over all that they allow, and mostly small messages, windows and logs. */
+/** Samples Multi-Paxos options for a simulation, favouring small messages, windows and logs. */
 export function drawOptions(random: RandomState): MultiPaxosOptions {
   const electionTimeoutMinMs = nextInt(random, 100, 400);
   return parseOptions({

@@ -45,7 +45,7 @@ describe('phase 1a', () => {
     expect(a.state.leader).toBeNull();
   });
 
-  test('doubles the longest election timeout after each failed ballot, up to 16 times, until there is a leader', () => {
+  test('doubles the maximum election timeout after each failed ballot, up to a factor of 16, until there is a leader', () => {
     const timeouts = (a: Server, count: number): number[] =>
       Array.from({ length: count }, () => a.fire('election', 300))
         .flat()
@@ -135,7 +135,7 @@ describe('promises', () => {
     expect(to('c', a.hear('c', promise(4)))).toEqual([accept(4, 1, 'own')]);
   });
 
-  test('cover the last slot of the window', () => {
+  test('are used up to the last slot of the window and no further', () => {
     const replies = candidate({ window: 2 }).hear(
       'b',
       promise(4, 0, [proposal(2, 2, 'x'), proposal(3, 2, 'y')]),
@@ -158,7 +158,7 @@ describe('promises', () => {
     expect(to('b', a.hear('c', promise(6)))).toMatchObject([{ values: [bytes('x'), bytes('y')] }]);
   });
 
-  test('send the candidate to the acceptor with the longest log, until it has caught up', () => {
+  test('make the candidate fetch from the acceptor with the longest log until it has caught up', () => {
     const a = candidate({}, five);
     a.hear('b', promise(6, 1, [proposal(2, 2, 'stale')]));
     expect(a.hear('c', promise(6, 2, [proposal(3, 3, 'z')]))).toEqual([['c', { type: 'fetch', from: 1 }]]);

@@ -15,18 +15,22 @@ import { isBound } from './lease.js';
 import type { Promised, Proposal, Refused } from './messages.js';
 import { electionTimer, type LeadingRole, type PreparingRole, type Step, send } from './state.js';
 
-/** Phase 1a, once for all slots that follow. Its own promise is on disk before anybody hears of the ballot: after a crash it takes another. */
+/**
+ * Starts phase 1a for all slots after the log. The server persists its own promise first, so that it never
+ * reuses the ballot after a crash.
+ */
 export function prepare(step: Step, above = 0): void {
   const { state } = step;
   const { self, voters } = state;
   stepDown(step, null);
   resetElectionTimer(step);
-  // Its timer runs out no earlier than what it has granted, unless somebody fires it by hand: that only shows how others refuse.
+  // The timer normally outlasts the lease grant, but a user can fire it by hand. Without leases the ballot
+  // proceeds and the others reject it.
   if (state.options.leaseReads && isBound(step, self)) return;
   state.guard = noGuard;
   state.inVain += 1;
   const ballot = ballotAbove(Math.max(state.promised, above), self, voters);
-  // A snapshot that is on its way in leads nobody.
+  // A server must not become leader while it is installing a snapshot.
   if (state.installing !== null) return;
   if (ballot === null) return note(step, 'no-ballot-left', { highest: state.promised });
   state.role = { name: 'preparing', ballot, promises: {} };
@@ -39,12 +43,12 @@ export function prepare(step: Step, above = 0): void {
 export function onPromise(step: Step, role: PreparingRole, from: NodeId, message: Promised): void {
   if (message.ballot !== role.ballot) return;
   const { chosenIndex, accepted } = message;
-  // Answers to copies of a prepare may come in any order: what one of them has told stays so.
+  // Promises for duplicate Prepares can arrive in any order, so merge them instead of replacing earlier ones.
   const before = role.promises[from];
   const isWhole = message.isWhole || before?.isWhole === true;
   const told = before?.accepted ?? [];
   const lastTold = told.at(-1)?.slot ?? 0;
-  // Only a liar has accepted anything further ahead than its window.
+  // Ignore slots beyond the acceptor's window, which only a Byzantine node would report.
   const end = chosenIndex + step.state.options.window;
   const more = accepted.filter(({ slot }) => slot > lastTold && slot <= end);
   told.push(...more);
@@ -56,15 +60,15 @@ export function onPromise(step: Step, role: PreparingRole, from: NodeId, message
   if (!isWhole && more.length > 0) {
     const after = told.at(-1)?.slot ?? 0;
     send(step, from, { type: 'prepare', ballot: role.ballot, after });
-    // Who has much to tell takes longer than an election may.
+    // Extend the election, because a promise in many parts can take longer than the timeout.
     resetElectionTimer(step);
   }
   leadIfPromised(step, role);
 }
 
 /**
- * Phase 2 begins with the promises of a majority, and with all that any of them knows to be chosen: there is nothing left to propose there.
- * In each slot behind that it is bound by the highest ballot at which one of them has accepted something.
+ * Becomes leader once a majority has promised and this server has fetched every value that they know to be
+ * chosen. In each later slot it must propose the value of the highest-numbered proposal that they reported.
  */
 export function leadIfPromised(step: Step, role: PreparingRole): void {
   const { state } = step;
@@ -108,11 +112,15 @@ export function leadIfPromised(step: Step, role: PreparingRole): void {
   );
 }
 
-/** Someone has promised a higher ballot: this one takes one above that. Where only a leader is heard, it waits. */
+/**
+ * Makes a leader whose ballot was rejected start a new ballot above the promised one. Rejections without a
+ * higher promise are ignored.
+ */
 export function onRefused(step: Step, { ballot, promised }: Refused): void {
   const { role } = step.state;
   if (role.name === 'acceptor' || role.ballot !== ballot || promised <= ballot) return;
   if (!admitJump(step.state, promised, ballot)) return;
-  // A candidate waits for its timer: two that answer each other's refusals at once would go on for ever.
+  // A candidate waits for its timer instead, because two candidates that retry immediately would pre-empt
+  // each other for ever.
   if (role.name === 'leading') prepare(step, promised);
 }

@@ -24,7 +24,7 @@ const senders: Senders<MultiPaxosMessage> = {
   snapshot: 'server',
 };
 
-/** Multi-Paxos, as host and simulator know it. */
+/** The Multi-Paxos protocol definition, as used by the runtime and the simulator. */
 export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessage, MultiPaxosOptions> = {
   ...facts,
   instances: {

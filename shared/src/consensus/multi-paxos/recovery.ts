@@ -19,8 +19,8 @@ const metaSchema = v.strictObject({
 });
 
 /**
- * The promise, what was accepted and what is chosen survive. Of the slots on disk only those count that are behind the log: the others have
- * been chosen since. Throws when the disk holds what Multi-Paxos never wrote.
+ * Restores the promise, the accepted proposals and the chosen log from disk. Accepted proposals for slots
+ * already in the log are skipped. Throws if the disk contents are invalid.
  */
 export function recover(state: MultiPaxosState, disk: DiskImage): void {
   const { log, options } = state;

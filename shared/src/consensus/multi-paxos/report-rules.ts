@@ -3,7 +3,7 @@ import { type RuleName, rules } from './rules.js';
 
 const rule = (name: RuleName) => ruleNamed(rules, name);
 
-/** Those of the rules that roles and digests can show to be broken. */
+/** The Multi-Paxos invariants that can be checked from the roles and digests in traces. */
 export const reportRules: readonly ReportRule[] = [
   { ...rule('agreement'), kind: 'applied' },
   { ...rule('commit-never-back'), kind: 'in-order' },

@@ -1,18 +1,18 @@
 import { rulesOf } from '../../core/index.js';
 
 const sentences = {
-  'one-value-a-ballot': 'In a slot, a ballot has one value.',
-  'one-value-chosen': 'In each slot one value is chosen at most.',
+  'one-value-a-ballot': 'Each ballot proposes at most one value per slot.',
+  'one-value-chosen': 'At most one value is chosen in each slot.',
   'promise-kept':
-    'What a server has promised never falls, and it accepts nothing below that, across its crashes too.',
-  'promise-needs-disk': 'No server says what its disk does not hold yet.',
-  'new-ballot': 'Whoever begins a ballot has never begun it in an earlier life.',
-  'chosen-needs-majority': 'Only what the disks of a majority hold at one ballot is in a log.',
-  agreement: 'No two servers deliver different values of a slot, and none leaves one out.',
+    'The promised ballot of a server never decreases and it accepts no lower ballot, even across crashes.',
+  'promise-needs-disk': 'A server sends a promise or an acceptance only after it is on disk.',
+  'new-ballot': 'A server never reuses a ballot from an earlier incarnation.',
+  'chosen-needs-majority': 'A value enters a log only after a majority has durably accepted it in one ballot.',
+  agreement: 'No two servers deliver different values for a slot, and no server skips a slot.',
   'index-order': 'snapshot <= applied <= committed <= last, at every server.',
-  'commit-never-back': 'Committed and applied never go back within one life of a server.',
+  'commit-never-back': 'The commit index and the applied index never decrease within an incarnation.',
 } as const;
 export type RuleName = keyof typeof sentences;
 
-/** Those of Paxos for each slot, and those of a log. */
+/** The invariants of Multi-Paxos: those of Paxos for each slot, and those of a replicated log. */
 export const rules = rulesOf(sentences);

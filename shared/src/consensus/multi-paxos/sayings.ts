@@ -3,7 +3,9 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import type { SayingLater } from '../../core/index.js';
 import type { MultiPaxosMessage, Value } from './messages.js';
 
-/** What a server may say to nobody otherwise: in a slot its ballot has one value. */
+/**
+ * Extracts the claims that a correct Multi-Paxos leader never contradicts: one value per slot in its ballot.
+ */
 export function sayings(message: MultiPaxosMessage): readonly SayingLater[] {
   if (message.type !== 'accept') return [];
   const { ballot, slot, values } = message;
@@ -13,7 +15,7 @@ export function sayings(message: MultiPaxosMessage): readonly SayingLater[] {
   }));
 }
 
-/** Enough to tell values apart. */
+/** Length of a value's digest in bytes, which is enough to distinguish values. */
 const digestBytes = 8;
 
 function valueDigest(value: Value): string {

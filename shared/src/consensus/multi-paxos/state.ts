@@ -24,26 +24,28 @@ import {
 import type { MultiPaxosMessage, Promised, Proposal, SlotProposal, Value } from './messages.js';
 import type { MultiPaxosOptions } from './options.js';
 
-/** Phase 1: asks for promises. */
+/** The state of a server that is collecting promises (phase 1). */
 export type PreparingRole = {
   readonly name: 'preparing';
   readonly ballot: Reign;
-  /** By acceptor: what it knows to be chosen, and all that it has told of slots behind that. */
+  /**
+   * The promise of each acceptor: its chosen index, and the proposals that it has reported for later slots.
+   */
   readonly promises: {
     [node: NodeId]: Pick<Promised, 'chosenIndex' | 'isWhole'> & { readonly accepted: SlotProposal[] };
   };
 };
 
-/** A slot in phase 2. */
+/** A slot that the leader has proposed (phase 2) but not yet appended to its log. */
 export type OpenSlot = {
   readonly value: Value;
   readonly votes: NodeId[];
   isChosen: boolean;
-  /** When it was last sent to those who have not accepted it. */
+  /** Time at which the proposal was last sent to the acceptors that have not accepted it. */
   sentAt: number;
 };
 
-/** Phase 2, for slot after slot: phase 1 covers all that follow. */
+/** The state of a leader. It has completed phase 1 for all future slots and runs only phase 2 for each. */
 export type LeadingRole = Requests & {
   readonly name: 'leading';
   readonly ballot: Reign;
@@ -51,23 +53,29 @@ export type LeadingRole = Requests & {
   readonly open: { [slot: Index]: OpenSlot };
   openBytes: number;
   nextSlot: Index;
-  /** The last slot of which phase 1 told something: until it is chosen this leader does not know all that is. */
+  /**
+   * The last slot recovered in phase 1. Until that slot is chosen, the leader may lack chosen values and must
+   * not serve reads.
+   */
   readonly limboIndex: Index;
   readonly lease: Lease;
-  /** When each acceptor was heard last, and the last round that it has answered. */
+  /** The time of each acceptor's last response, and the highest round that it has acknowledged. */
   readonly heard: { [node: NodeId]: { at: number; round: number } };
 };
 
 export type Role = { readonly name: 'acceptor' } | PreparingRole | LeadingRole;
 
-/** What stands beside a snapshot on disk, and where the log began then. */
+/**
+ * The metadata stored with a snapshot: the ballot at its index, and the position to which the log was
+ * compacted.
+ */
 export type SnapshotMeta = {
   readonly ballot: Reign;
   readonly compactedIndex: Index;
   readonly compactedBallot: Reign;
 };
 
-/** Plain data. */
+/** The state of a Multi-Paxos server. It is plain data. */
 export type MultiPaxosState = JumpGuard &
   LeaseState &
   Applying<SnapshotMeta> & {
@@ -77,18 +85,20 @@ export type MultiPaxosState = JumpGuard &
     readonly random: RandomState;
     /** The highest ballot that this acceptor has promised. */
     promised: Reign;
-    /** What it has accepted in slots that it does not know to be chosen. */
+    /** The proposals accepted in slots that this server does not know to be chosen. */
     readonly accepted: { [slot: Index]: Proposal };
-    /** What is chosen, in order, from the first slot on. */
+    /** The chosen values in slot order, without gaps. */
     readonly log: Log<{ readonly ballot: Reign }, Proposal>;
     role: Role;
-    /** Ballots that it has begun since it last heard a leader. */
+    /**
+     * Number of ballots that this server has started since it last had a leader. It determines the backoff.
+     */
     inVain: number;
-    /** Who leads, as far as this server knows. */
+    /** The current leader as known to this server, or null. */
     leader: NodeId | null;
-    /** When it last asked somebody for what it lacks; null once it has been answered. */
+    /** Time of the last request for missing values, or null once it has been answered. */
     fetchedAt: number | null;
-    /** Learners to whom the host is sending a snapshot. */
+    /** The learners to which a snapshot is being sent. */
     readonly transfers: NodeId[];
     readonly durability: Durability;
     nextQuery: number;
@@ -100,12 +110,18 @@ export const electionTimer = 'election';
 export const heartbeatTimer = 'heartbeat';
 export const promisedKey = 'promised';
 
-/** Values that wait for acceptors may take so many bytes: each acceptor tells what it has accepted of them to the next leader. */
+/**
+ * Maximum total size of a leader's open slots, in bytes. It bounds what each acceptor must report to the next
+ * leader.
+ */
 export const openBytesMax = 4 * 1024 * 1024;
 
 const slotPrefix = 'slot-';
 
-/** Accepted proposals stand on disk under their slots' numbers modulo the window: a slot gives way to the one that follows a window later. */
+/**
+ * Returns the disk key of a slot's accepted proposal. Keys are slot numbers modulo the window, so each key is
+ * reused one window later.
+ */
 export function slotKey(slot: Index, window: number): string {
   return `${slotPrefix}${slot % window}`;
 }
@@ -120,7 +136,7 @@ export function createState({
   options,
   seed,
 }: ProcessInit<MultiPaxosOptions>): MultiPaxosState {
-  assert(voters.length > 0, 'a cluster has a voter');
+  assert(voters.length > 0, 'a cluster has at least one voter');
   return {
     self,
     rejectedJumps: 0,

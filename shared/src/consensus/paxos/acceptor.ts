@@ -6,12 +6,15 @@ import { valueTold } from './value.js';
 
 export const acceptorKey = 'acceptor';
 
-/** Phase 1b: a promise to accept nothing below this ballot, with the highest that was accepted. */
+/**
+ * Handles Prepare (phase 1b): promises to accept no lower ballot, and reports the highest-numbered proposal
+ * accepted so far.
+ */
 export function onPrepare(step: Step, from: NodeId, { ballot }: Prepare): void {
   const { acceptor } = step.state;
   if (!isForMe(step, from, ballot)) return;
   if (ballot < acceptor.promised) return refuse(step, from, ballot);
-  // The same promise is given again where it was lost; the disk has it already.
+  // A repeated Prepare gets the same promise again, without another disk write.
   if (ballot > acceptor.promised) {
     acceptor.promised = ballot;
     remember(step);
@@ -20,7 +23,10 @@ export function onPrepare(step: Step, from: NodeId, { ballot }: Prepare): void {
   send(step, from, { type: 'promise', ballot, accepted: acceptor.accepted }, step.state.acceptorWrite);
 }
 
-/** Phase 2b: accepts, unless it has promised a higher ballot, and tells every learner. */
+/**
+ * Handles Accept (phase 2b): accepts the proposal unless a higher ballot was promised, and notifies all
+ * learners.
+ */
 export function onAccept(step: Step, from: NodeId, { ballot, value }: Accept): void {
   const { acceptor, self, peers } = step.state;
   if (!isForMe(step, from, ballot)) return;
@@ -33,13 +39,16 @@ export function onAccept(step: Step, from: NodeId, { ballot, value }: Accept): v
   for (const learner of [self, ...peers]) tellAccepted(step, learner);
 }
 
-/** The highest proposal that it has accepted, if any. */
+/** Sends the highest-numbered accepted proposal, if there is one, to `to`. */
 export function tellAccepted(step: Step, to: NodeId): void {
   const { acceptor, acceptorWrite } = step.state;
   if (acceptor.accepted !== null) send(step, to, { type: 'accepted', ...acceptor.accepted }, acceptorWrite);
 }
 
-/** Whether this node accepts at all, and the ballot is its sender's and no lie that would leave no number above it. */
+/**
+ * Returns whether this node is an acceptor, the sender owns the ballot, and the ballot is not an implausibly
+ * large jump.
+ */
 function isForMe({ state }: Step, from: NodeId, ballot: number): boolean {
   const { self, acceptors, acceptor, voters } = state;
   return (
@@ -49,7 +58,7 @@ function isForMe({ state }: Step, from: NodeId, ballot: number): boolean {
   );
 }
 
-/** A refusal binds nobody, and so waits for no write. */
+/** Rejects a ballot. A rejection makes no promise, so it does not wait for a disk write. */
 function refuse(step: Step, to: NodeId, ballot: number): void {
   const { promised } = step.state.acceptor;
   note(step, 'ballot-refused', { to, ballot, promised });

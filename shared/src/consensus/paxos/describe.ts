@@ -1,7 +1,7 @@
 import type { MessageInfo } from '../../core/index.js';
 import type { PaxosMessage, Proposal } from './messages.js';
 
-/** What the screen shows of a message. */
+/** Summarises a Paxos message for display. */
 export function describe(message: PaxosMessage): MessageInfo {
   switch (message.type) {
     case 'prepare':

@@ -5,11 +5,11 @@ import { reportRules } from './report-rules.js';
 import { rolesOf } from './roles.js';
 import { sayings } from './sayings.js';
 
-/** What pages ask of Paxos. */
+/** The manifest of single-decree Paxos: the metadata that pages need without loading the implementation. */
 export const facts = {
   name: 'paxos',
   kind: 'decision',
-  // A node without a vote learns, and hands what its user proposes to a proposer.
+  // A non-voter acts as a learner and forwards its user's value to a proposer.
   instances: { server: { runsAt: 'all' } },
   voters: {
     min: 3,
@@ -19,11 +19,11 @@ export const facts = {
   parseOptions,
   forgery: { strategies: strategiesWhereTrusted },
   bears: { crashes: crashesTolerated },
-  // Paxos trusts its nodes: nothing in it has to convince third parties.
+  // Paxos trusts its nodes, so no message is signed.
   rules: { ofReports: () => reportRules, sayings },
 } satisfies ProtocolFacts<PaxosMessage, PaxosOptions>;
 
-/** A run goes on with at least one proposer and a majority of the acceptors; the nodes that are gone may have been either. */
+/** Returns how many arbitrary crashes still leave one proposer and a majority of the acceptors. */
 function crashesTolerated(voters: number, options: PaxosOptions): number {
   const names = Array.from({ length: voters }, (_, i) => `${i}`);
   const { proposers, acceptors } = rolesOf(names, options);

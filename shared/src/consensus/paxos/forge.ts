@@ -10,8 +10,9 @@ import { ownerOf } from '../log/index.js';
 import type { PaxosMessage, Value } from './messages.js';
 
 /**
- * How Paxos' messages are made lies. Nothing in it is signed and everybody is believed: an acceptor that keeps quiet about what it has
- * accepted, or accepts what it has promised not to, is enough to have two values chosen. Nobody can speak for another: the link says who speaks.
+ * Mutates Paxos messages for a Byzantine node. Paxos signs nothing, so one acceptor that hides an accepted
+ * value or breaks a promise can cause two values to be chosen. Impersonation is impossible because the link
+ * identifies the sender.
  */
 export const forgery: Forgery<PaxosMessage> = {
   wordOf,
@@ -52,7 +53,10 @@ function forge(message: PaxosMessage, lie: Lie, { random }: LiarContext): PaxosM
   }
 }
 
-/** Of those who tell another story, all tell the same: a text that everybody can read. Whoever garbles changes a byte. */
+/**
+ * Returns a different value. Equivocation changes the last byte, so that colluders agree and the text stays
+ * readable. Corruption changes a random byte.
+ */
 function otherValue({ by, payload }: Value, lie: Lie, random: RandomState): Value {
   const other = payload.slice();
   const at =
@@ -61,7 +65,7 @@ function otherValue({ by, payload }: Value, lie: Lie, random: RandomState): Valu
   return { by, payload: other };
 }
 
-/** Promises everything, and accepts whatever is proposed. */
+/** Promises every ballot and accepts every proposal. */
 function agree(message: PaxosMessage): readonly PaxosMessage[] {
   switch (message.type) {
     case 'prepare':

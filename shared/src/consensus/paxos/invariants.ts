@@ -16,36 +16,36 @@ import { type RuleName, rules } from './rules.js';
 import type { PaxosState } from './state.js';
 import { decodeDecision, valueName } from './value.js';
 
-/** What binds who says it: it waits for a write, and is never said where the node crashes first. */
+/** A message that must wait for a disk write, and is never sent if the node crashes first. */
 type Binding = Prepare | Promised | Accepted;
 type Word = { readonly after: WriteId; readonly message: Binding };
 
 type Member = {
-  /** The highest ballot that it has promised aloud. */
+  /** The highest ballot for which the node has sent a promise. */
   promised: Reign;
-  /** Whether some value was voted for, by ballot; for good, whatever becomes of the node. */
+  /** The value that the node accepted in each ballot. These records survive its crashes. */
   readonly votes: Map<Reign, string>;
   waiting: Word[];
   durable: WriteId;
-  /** The ballots that it has begun, and in which of its lives. */
+  /** Maps each ballot that the node has started to the incarnation that started it. */
   readonly begun: Map<Reign, number>;
   life: number;
-  /** Its user has proposed something in this life. */
+  /** True if the node's user has proposed a value in the current incarnation. */
   hasAsked: boolean;
   hasLearned: boolean;
 };
 
-/** Watches what nodes say and have on disk, whatever their states hold. */
+/** Checks the Paxos invariants from the nodes' messages and disks, without trusting their in-memory state. */
 export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> {
   readonly rules = rules;
   readonly #acceptors: readonly NodeId[];
   readonly #members = new Map<NodeId, Member>();
   readonly #liars = new Set<NodeId>();
-  /** The value of each ballot. */
+  /** The value proposed in each ballot. */
   readonly #proposed = new Map<Reign, string>();
   readonly #asked = new Set<string>();
   readonly #chosen = new Set<string>();
-  /** What the first honest node that knew an outcome took it to be. */
+  /** The first value that any correct node learned. */
   #learned: string | null = null;
 
   constructor(voters: readonly NodeId[], options: PaxosOptions) {
@@ -73,7 +73,7 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
       first ??= violation;
     };
     const held = event.type === 'start' ? state.acceptor.accepted : null;
-    // It had reached the disk, though the node crashed before it could say so.
+    // The acceptance is durable, even if the node crashed before sending Accepted.
     if (held !== null) found(this.#vote(node, member, held));
     const written = writtenBy(node, member, event);
     if (written > member.durable) {
@@ -108,7 +108,7 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
       this.#chosen.size > 0 || members.some(([, { hasAsked, votes }]) => hasAsked || votes.size > 0);
     if (!isDue) return null;
     const [late] = members.find(([, { hasLearned }]) => !hasLearned) ?? [];
-    return late === undefined ? null : broken('all-learn', late, 'it knows of no value that was chosen');
+    return late === undefined ? null : broken('all-learn', late, 'it has not learned a chosen value');
   }
 
   #take(node: NodeId, member: Member, message: PaxosMessage, after: WriteId): Violation | null {
@@ -135,13 +135,13 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
     begun.set(ballot, before);
     return before === life
       ? null
-      : broken('new-ballot', node, `after a restart it begins ballot ${ballot} again`);
+      : broken('new-ballot', node, `it reuses ballot ${ballot} after a restart`);
   }
 
   #promise(node: NodeId, member: Member, { ballot, accepted }: Promised): Violation | null {
     const highest = Math.max(0, ...member.votes.keys());
     member.promised = Math.max(member.promised, ballot);
-    // It may have accepted it in an earlier life, and crashed before it could say so.
+    // The node may have accepted this proposal in an earlier incarnation and crashed before sending Accepted.
     const told = accepted?.ballot ?? 0;
     const isSame =
       accepted === null ||
@@ -151,7 +151,7 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
     return broken(
       'highest-reported',
       node,
-      `for ballot ${ballot} it tells of ${told}${isSame ? '' : ' with another value'}, and had accepted ${highest}`,
+      `its promise for ballot ${ballot} reports ballot ${told}${isSame ? '' : ' with another value'}, but it had accepted ballot ${highest}`,
     );
   }
 
@@ -160,14 +160,17 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
     const isNew = !member.votes.has(ballot);
     const before = member.votes.get(ballot) ?? name;
     if (before !== name)
-      return broken('one-value-a-ballot', node, `it accepts ${name} under ${ballot}, after ${before}`);
+      return broken('one-value-a-ballot', node, `it accepts ${name} in ballot ${ballot} after accepting ${before}`);
     member.votes.set(ballot, name);
     if (isNew && ballot < member.promised)
       return broken('promise-kept', node, `it accepts ballot ${ballot} after it promised ${member.promised}`);
     return this.#count(node, ballot, name);
   }
 
-  /** Chosen is what a majority has accepted under one ballot, whoever knows of it. */
+  /**
+   * Checks a value that a majority has accepted in one ballot. The value is chosen even if no node has
+   * learned that yet.
+   */
   #count(node: NodeId, ballot: Reign, value: string): Violation | null {
     const votes = this.#acceptors.filter((each) => this.#memberOf(each).votes.get(ballot) === value);
     if (votes.length < majority(this.#acceptors.length)) return null;
@@ -176,20 +179,22 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
       return broken(
         'one-value-chosen',
         node,
-        `with its vote ${value} is chosen, after ${[...this.#chosen][0]}`,
+        `its vote makes ${value} chosen, although ${[...this.#chosen][0]} was already chosen`,
       );
-    return this.#asked.has(value) ? null : broken('proposed-by-somebody', node, `nobody asked for ${value}`);
+    return this.#asked.has(value) ? null : broken('proposed-by-somebody', node, `no user proposed ${value}`);
   }
 
-  /** P2c, as Lamport proves it by: no majority has accepted another value under a lower ballot, or still can. */
+  /**
+   * Checks Lamport's P2c: no majority has accepted, or can still accept, a different value in a lower ballot.
+   */
   #propose(node: NodeId, { ballot, value }: Accept): Violation | null {
     const name = valueName(value);
     const before = this.#proposed.get(ballot);
     if (before === name) return null;
     if (before !== undefined)
-      return broken('one-value-a-ballot', node, `ballot ${ballot} has ${name} after ${before}`);
+      return broken('one-value-a-ballot', node, `ballot ${ballot} proposes both ${name} and ${before}`);
     this.#proposed.set(ballot, name);
-    // A ballot may name its value late, when a higher one has named another.
+    // Compare in both directions, because a lower ballot may propose its value after a higher one has.
     for (const [known, other] of this.#proposed) {
       if (other === name) continue;
       const lower = Math.min(known, ballot);
@@ -202,7 +207,7 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
       return broken(
         'safe-proposal',
         node,
-        `it proposes ${name} under ${ballot}, after ${other} under ${known}, and what ${lower} has may be chosen by ${who}`,
+        `it proposes ${name} in ballot ${ballot} after ${other} in ballot ${known}, while the value of ballot ${lower} can still be chosen by ${who}`,
       );
     }
     return null;
@@ -213,13 +218,16 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
     const name = valueName(value);
     this.#learned ??= name;
     if (this.#learned !== name)
-      return broken('one-value-chosen', node, `it learns ${name}, and somebody has learned ${this.#learned}`);
+      return broken('one-value-chosen', node, `it learns ${name}, but another node has learned ${this.#learned}`);
     return this.#chosen.has(name) || this.#mayBeChosen(name)
       ? null
       : broken('learned-is-chosen', node, `it learns ${name}, which is not chosen`);
   }
 
-  /** Whoever lies may have told anybody that it voted for this, under any ballot. */
+  /**
+   * Returns whether a value could appear chosen, assuming that every Byzantine acceptor claims to have
+   * accepted it.
+   */
   #mayBeChosen(value: string): boolean {
     if (this.#liars.size === 0) return false;
     const liars = this.#acceptors.filter((each) => this.#liars.has(each)).length;
@@ -251,7 +259,10 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
   }
 }
 
-/** What a node hears of itself has left it, and so is on disk, before it is told that the write is done. */
+/**
+ * Returns the latest write known to be durable. A node's message to itself proves that its write is durable,
+ * even before the `persisted` event.
+ */
 function writtenBy(node: NodeId, { waiting, durable }: Member, event: ProcessEvent<PaxosMessage>): WriteId {
   if (event.type === 'persisted') return event.write;
   if (event.type !== 'deliver' || event.from !== node) return durable;

@@ -8,10 +8,13 @@ import { valueName, valueTold } from './value.js';
 
 export const chosenKey = 'chosen';
 export const askTimer = 'ask';
-/** A learner that has heard of nothing has little reason to ask, and waits so many times longer. */
+/** Multiplies the polling interval of a learner that has not seen any acceptance. */
 const idleTimes = 10;
 
-/** A value is chosen once a majority of the acceptors has accepted it under one ballot. */
+/**
+ * Records an acceptance, and learns the value once a majority of the acceptors has accepted it in the same
+ * ballot.
+ */
 export function onAccepted(step: Step, from: NodeId, { ballot, value }: Accepted): void {
   const { learner, acceptors } = step.state;
   if (!acceptors.includes(from) || ballot <= (learner.accepted[from]?.ballot ?? 0)) return;
@@ -25,7 +28,7 @@ export function onAccepted(step: Step, from: NodeId, { ballot, value }: Accepted
   learn(step, { ballot, value }, { holders: holders.join(' ') });
 }
 
-/** The decision, once and for all: it is remembered, delivered, and the answer to every request. */
+/** Persists the chosen value, delivers it and replies to all pending requests. Later calls do nothing. */
 function learn(
   step: Step,
   chosen: Proposal,
@@ -45,14 +48,16 @@ function learn(
   answerAll(step, value);
 }
 
-/** There is one decision a run, so its proposer's name is enough to tell it. */
+/**
+ * Converts the chosen value to a `Delivery`. A run has only one decision, so the proposer's id identifies it.
+ */
 export function deliveryOf({ by, payload }: Value): Delivery {
   return { type: 'delivery', origin: by, incarnation: 1, sequence: 1, payload };
 }
 
 /**
- * A learner that knows no value asks a voter. Where something was accepted and nobody says what has become of it, a proposer finishes it:
- * the one that had proposed it may have crashed.
+ * Asks a random voter for the chosen value. If an accepted value stays undecided, an idle proposer also
+ * starts a ballot to finish it, because the original proposer may have crashed.
  */
 export function onAskTimeout(step: Step): void {
   const { learner, proposer, proposers, self, voters, peers, random } = step.state;
@@ -72,17 +77,20 @@ export function askLater(step: Step): void {
   effects.push({ type: 'setTimer', timer: askTimer, afterMs: nextInt(state.random, askMs, 2 * askMs) });
 }
 
-/** Whether it knows that something has been accepted. */
+/** Returns whether this learner has received any Accepted message. */
 function hasHeard({ state }: Step): boolean {
   return Object.keys(state.learner.accepted).length > 0;
 }
 
-/** A voter has learned the value, and is believed. What a tab without a vote says of it decides nothing: anybody may open one. */
+/**
+ * Learns the chosen value from a voter. Messages from non-voters are ignored, because any tab can join as
+ * one.
+ */
 export function onChosen(step: Step, from: NodeId, { ballot, value }: Chosen): void {
   if (step.state.voters.includes(from)) learn(step, { ballot, value }, { from });
 }
 
-/** Tells what was chosen; where that is not known, what was accepted here. */
+/** Replies with the chosen value if it is known, and otherwise with this node's accepted proposal. */
 export function onAsk(step: Step, from: NodeId): void {
   if (step.state.learner.chosen === null) tellAccepted(step, from);
   else tellChosen(step, from);

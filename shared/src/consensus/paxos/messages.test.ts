@@ -18,12 +18,12 @@ const messages: readonly PaxosMessage[] = [
   { type: 'propose', value },
 ];
 
-test.each(messages)('a message of each type is read as it was written: $type', (message) => {
+test.each(messages)('parses a valid $type message unchanged', (message) => {
   expect(parseMessage(message)).toEqual(message);
 });
 
 test.each(messages)(
-  'a message is refused with a field missing, one too many, or another value in one: $type',
+  'rejects a $type message with a missing, extra or invalid field',
   (message) => {
     const fields = Object.keys(message).filter((field) => field !== 'type');
     const changed = [
@@ -42,7 +42,7 @@ test.each(messages)(
   },
 );
 
-test('the largest value that options allow is taken', () => {
+test('accepts a value of the maximum configurable size', () => {
   const largest = { by: 'b', payload: new Uint8Array(valueBytesLimit) };
   expect(parseMessage({ type: 'propose', value: largest }).type).toBe('propose');
 });

@@ -2,30 +2,30 @@ import * as v from 'valibot';
 import { CounterSchema, messageParser, type NodeId, NodeNameSchema, type Reign } from '../../core/index.js';
 import { valueBytesLimit } from './options.js';
 
-/** What may be chosen, and whose user asked for it first. */
+/** A value that can be chosen: a payload and the node whose user submitted it. */
 export type Value = { readonly by: NodeId; readonly payload: Uint8Array };
-/** A proposal that somebody has accepted: a value under a ballot's number. */
+/** A value together with the ballot in which it is proposed. */
 export type Proposal = { readonly ballot: Reign; readonly value: Value };
 
-/** Phase 1a: asks for a promise to accept nothing below this ballot, and what has been accepted so far. */
+/** Phase 1a: asks an acceptor to promise to accept no lower ballot, and to report what it has accepted. */
 export type Prepare = { readonly type: 'prepare'; readonly ballot: Reign };
-/** Phase 1b. `accepted` is the highest that the acceptor has accepted; null for nothing. */
+/** Phase 1b: an acceptor's promise. `accepted` is its highest-numbered accepted proposal, or null. */
 export type Promised = {
   readonly type: 'promise';
   readonly ballot: Reign;
   readonly accepted: Proposal | null;
 };
-/** Phase 2a. */
+/** Phase 2a: asks an acceptor to accept a proposal. */
 export type Accept = { readonly type: 'accept' } & Proposal;
-/** Phase 2b, to every learner. */
+/** Phase 2b: notifies every learner that an acceptor has accepted a proposal. */
 export type Accepted = { readonly type: 'accepted' } & Proposal;
-/** To the proposer of a ballot that comes too late: what the acceptor has promised instead. */
+/** Rejects a ballot because the acceptor has promised the higher ballot `promised`. */
 export type Refused = { readonly type: 'refused'; readonly ballot: Reign; readonly promised: Reign };
-/** Of a learner that knows no value yet. */
+/** A learner's request for the chosen value. */
 export type Ask = { readonly type: 'ask' };
-/** This value has been chosen; the ballot is that by which the sender learned it. */
+/** Announces the chosen value, with the ballot in which the sender learned it. */
 export type Chosen = { readonly type: 'chosen' } & Proposal;
-/** To a proposer, from a node that may not propose itself. */
+/** Forwards a value to a proposer from a node that is not a proposer. */
 export type Propose = { readonly type: 'propose'; readonly value: Value };
 
 export type PaxosMessage = Prepare | Promised | Accept | Accepted | Refused | Ask | Chosen | Propose;
@@ -37,7 +37,7 @@ const payload = v.pipe(
 );
 const value = v.strictObject({ by: NodeNameSchema, payload });
 
-/** As it stands in messages and on disks. */
+/** Validates a proposal in a message or on disk. */
 export const proposalSchema = v.strictObject({ ballot, value });
 
 export const parseMessage = messageParser<PaxosMessage>('Paxos', {

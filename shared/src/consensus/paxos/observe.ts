@@ -3,7 +3,10 @@ import type { Proposal } from './messages.js';
 import type { PaxosState } from './state.js';
 import { valueTold } from './value.js';
 
-/** A proposer in phase 2 leads its ballot, though others may have promised a higher one. */
+/**
+ * Returns the node's role and ballot. A proposer in phase 2 counts as the leader, even if acceptors have
+ * promised a higher ballot.
+ */
 export function standing(state: PaxosState): Standing {
   const { ballot } = state.proposer;
   return {
@@ -14,8 +17,8 @@ export function standing(state: PaxosState): Standing {
 }
 
 /**
- * What the screen shows: the one decision as a log of one entry, under the ballot in which it was accepted last, and committed once
- * this node knows that it is chosen.
+ * Summarises a Paxos node for display. The decision appears as a one-entry log under the last accepted
+ * ballot, and is committed once the node has learned it.
  */
 export function observe(state: PaxosState): Observation {
   const { acceptor, proposer, learner, acceptors } = state;
@@ -35,7 +38,7 @@ export function observe(state: PaxosState): Observation {
       : {}),
     ...(ballot.phase === 'accepting' ? { votes: yesOf(acceptedAt(state, ballot.ballot)) } : {}),
     detail: {
-      // Of whoever accepts nothing there is nothing to tell.
+      // Only acceptors have these fields.
       ...(acceptors.includes(state.self)
         ? { promised: acceptor.promised, accepted: acceptor.accepted?.ballot ?? 0 }
         : {}),
@@ -47,17 +50,17 @@ export function observe(state: PaxosState): Observation {
   };
 }
 
-/** Enough of a digest to tell two values apart. */
+/** Number of digest characters shown, which is enough to distinguish values. */
 const digestShown = 8;
 
-/** A value under the names of what it is here; without one, nothing. */
+/** Returns the inspector fields for the accepted or the chosen proposal, or no fields if it is null. */
 function told(what: 'accepted' | 'chosen', proposal: Proposal | null): Observation['detail'] {
   if (proposal === null) return {};
   const { value, by, digest } = valueTold(proposal.value);
   return { [`${what}Value`]: value, [`${what}By`]: by, [`${what}Digest`]: digest.slice(0, digestShown) };
 }
 
-/** The highest ballot that it has promised or begun, or by which it knows the decision: it never falls. */
+/** Returns the highest ballot that the node has promised, started or learned from. It never decreases. */
 function highestOf({ acceptor, proposer, learner }: PaxosState): number {
   return Math.max(acceptor.promised, proposer.begun, learner.chosen?.ballot ?? 0);
 }

@@ -5,7 +5,7 @@ import { optionRows } from '../../testing/index.js';
 import { defaultOptions, drawOptions, parseOptions } from './options.js';
 import { rolesOf } from './roles.js';
 
-test('the README lists each option with its default and its range', () => {
+test('the README lists each option with its default and range', () => {
   const rows = optionRows(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
   expect(Object.fromEntries(rows.map(({ name, byDefault }) => [name, Number(byDefault)]))).toEqual(
     defaultOptions,
@@ -18,14 +18,14 @@ test('the README lists each option with its default and its range', () => {
   }
 });
 
-test('of three voters one accepts at least, however many shall propose', () => {
+test('keeps at least one acceptor however many proposers are configured', () => {
   expect(rolesOf(['a', 'b', 'c'], parseOptions({ proposers: 8 }))).toEqual({
     proposers: ['a', 'b'],
     acceptors: ['c'],
   });
 });
 
-test('the simulator draws options over all that they allow', () => {
+test('sampled options cover the whole allowed range', () => {
   const random = seedRandom(1, 'options');
   const drawn = Array.from({ length: 500 }, () => drawOptions(random));
   const spread = (name: 'proposers' | 'retryMs' | 'backoffMs' | 'askMs' | 'requestTimeoutMs') => {

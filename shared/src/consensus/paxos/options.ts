@@ -1,20 +1,23 @@
 import { nextChance, nextInt, parseNamed, pick, type RandomState } from '../../core/index.js';
 
-/** The largest value that any option allows: far below what a frame carries. */
+/** Upper limit of the `valueBytesMax` option. It is well below the maximum frame size. */
 export const valueBytesLimit = 64 * 1024;
 
-/** Times are in ms of the lab's clock. */
+/** The options of single-decree Paxos. Durations are in milliseconds of cluster time. */
 export type PaxosOptions = {
-  /** 0: each voter proposes and accepts. More: the first so many voters propose, the others accept. */
+  /** Number of voters that only propose, while the rest only accept. With 0, every voter has both roles. */
   readonly proposers: number;
-  /** An acceptor that has not answered a ballot is asked again after this time. */
+  /** How long a proposer waits before resending to an acceptor that has not responded. */
   readonly retryMs: number;
   /**
-   * A proposer that is pre-empted waits for a random time up to this before its next ballot, and up to twice as long each further time.
-   * 0: it tries again at once, and two proposers can pre-empt each other for ever.
+   * Maximum random delay before a pre-empted proposer starts its next ballot. It doubles with each
+   * pre-emption. With 0, two proposers can pre-empt each other for ever.
    */
   readonly backoffMs: number;
-  /** A learner that has heard that something was accepted, and not what was chosen, asks a voter after once to twice this time. */
+  /**
+   * How long a learner that has seen an acceptance but no decision waits before asking a voter. The actual
+   * delay is one to two times this value.
+   */
   readonly askMs: number;
   readonly requestTimeoutMs: number;
   readonly valueBytesMax: number;
@@ -29,14 +32,17 @@ const known = {
   valueBytesMax: { byDefault: 16 * 1024, min: 1_024, max: valueBytesLimit },
 } as const;
 
-/** Checks what a user gave and fills in defaults. Throws `OptionsError` with what to do. */
+/** Validates user-supplied Paxos options and fills in defaults. Throws `OptionsError` if they are invalid. */
 export function parseOptions(given: unknown): PaxosOptions {
   return parseNamed('paxos', known, given);
 }
 
 export const defaultOptions: PaxosOptions = parseOptions({});
 
-/** For one seed of the simulator: all that is allowed, save that everybody backs off, or a duel would have no end. Values are small there. */
+/**
+ * Samples Paxos options for a simulation. The backoff is never 0, because duelling proposers might then never
+ * finish.
+ */
 export function drawOptions(random: RandomState): PaxosOptions {
   return parseOptions({
     proposers: nextChance(random, 0.3) ? nextInt(random, 1, 8) : 0,

@@ -12,7 +12,7 @@ const five = ['a', 'b', 'c', 'd', 'e'];
 const red: Value = { by: 'b', payload: bytes('red') };
 const blue: Value = { by: 'c', payload: bytes('blue') };
 
-/** Node `a` of three, or of these; its ballots are 1, 4, 7, or 1, 6, 11 of five. */
+/** Creates node `a`. Its ballots are 1, 4, 7 among the default three voters, and 1, 6, 11 among five. */
 function solo(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}) {
   return new Solo<PaxosState, PaxosMessage>(paxosServer, { options: parseOptions(options), voters });
 }
@@ -22,7 +22,7 @@ function typesTo(effects: ReturnType<typeof sent<PaxosMessage>>, to: string): st
 }
 
 describe('an acceptor (phase 1b, 2b)', () => {
-  test('promises once the promise is on disk, and tells the highest that it has accepted', () => {
+  test('persists a promise before sending it, and reports its highest accepted proposal', () => {
     const a = solo();
     a.start('b', 'c');
     const [promise] = a.deliver('b', { type: 'prepare', ballot: 2 }).filter(({ type }) => type === 'send');
@@ -35,7 +35,7 @@ describe('an acceptor (phase 1b, 2b)', () => {
     ]);
   });
 
-  test('refuses what is below its promise, and names the higher ballot', () => {
+  test('rejects a ballot below its promise and reports the promised ballot', () => {
     const a = solo();
     a.start('b', 'c');
     a.deliver('c', { type: 'prepare', ballot: 3 });
@@ -44,14 +44,14 @@ describe('an acceptor (phase 1b, 2b)', () => {
     expect(sent(a.deliver('b', { type: 'accept', ballot: 2, value: red }))).toEqual(refusal);
   });
 
-  test('takes a ballot from its owner alone', () => {
+  test('ignores a ballot that the sender does not own', () => {
     const a = solo();
     a.start('b', 'c');
     expect(a.deliver('b', { type: 'prepare', ballot: 3 })).toEqual([]);
     expect(a.deliver('b', { type: 'accept', ballot: 3, value: red })).toEqual([]);
   });
 
-  test('answers a repeated prepare or accept without a write: the first answer may be lost, and binds it already', () => {
+  test('answers a repeated Prepare or Accept without another disk write', () => {
     const a = solo();
     a.start('b', 'c');
     const requests: readonly PaxosMessage[] = [
@@ -68,7 +68,7 @@ describe('an acceptor (phase 1b, 2b)', () => {
     }
   });
 
-  test('accepts without having promised, and has promised then', () => {
+  test('accepts a proposal without a prior Prepare and treats that as a promise', () => {
     const a = solo();
     a.start('b', 'c');
     a.deliver('c', { type: 'accept', ballot: 3, value: blue });
@@ -78,7 +78,7 @@ describe('an acceptor (phase 1b, 2b)', () => {
     ]);
   });
 
-  test('keeps promise and vote through a restart', () => {
+  test('remembers its promise and accepted proposal across a restart', () => {
     const a = solo();
     a.start('b', 'c');
     a.deliver('b', { type: 'accept', ballot: 2, value: red });
@@ -101,7 +101,7 @@ describe('a proposer (phase 1a, 2a)', () => {
     accepted,
   });
 
-  test('proposes its own value where a majority has accepted nothing', () => {
+  test('proposes its own value if no promise reports an accepted proposal', () => {
     const a = solo(five);
     a.start('b', 'c', 'd');
     a.propose(1, 'mine');
@@ -114,7 +114,7 @@ describe('a proposer (phase 1a, 2a)', () => {
     ]);
   });
 
-  test('is bound by the highest that any of them has accepted, whoever tells it first', () => {
+  test('proposes the value of the highest reported proposal, regardless of arrival order', () => {
     const a = solo(five);
     a.start('b', 'c', 'd');
     a.propose(1, 'mine');
@@ -126,7 +126,7 @@ describe('a proposer (phase 1a, 2a)', () => {
     expect(effects).toContainEqual(['b', { type: 'accept', ballot: 6, value: blue }]);
   });
 
-  test('takes a new ballot after a restart, though nobody has answered the last one', () => {
+  test('uses a new ballot after a restart, even if the last one got no response', () => {
     const a = solo();
     a.start('b', 'c');
     a.propose(1, 'mine');
@@ -135,7 +135,7 @@ describe('a proposer (phase 1a, 2a)', () => {
     expect(sent(a.propose(1, 'other'))).toContainEqual(['b', { type: 'prepare', ballot: 4 }]);
   });
 
-  test('asks again those who have not answered, and whoever has just come back', () => {
+  test('resends Prepare to a newly connected acceptor, but not to one that has promised', () => {
     const a = solo();
     a.start('b');
     a.propose(1, 'mine');
@@ -144,7 +144,7 @@ describe('a proposer (phase 1a, 2a)', () => {
     expect(typesTo(sent(a.step({ type: 'peerUp', peer: 'c' })), 'c')).toEqual(['prepare']);
   });
 
-  test('proposes what it has heard of where a majority has accepted nothing and its user wants nothing', () => {
+  test('proposes a value it has seen accepted if it has none and no promise reports one', () => {
     const a = solo(five);
     a.start('b', 'c', 'd');
     a.deliver('b', { type: 'accepted', ballot: 2, value: red });
@@ -157,7 +157,7 @@ describe('a proposer (phase 1a, 2a)', () => {
     ]);
   });
 
-  test('ignores a ballot that leaps far ahead: no honest node comes so far, and none could go on from there', () => {
+  test('ignores messages whose ballot is implausibly far ahead', () => {
     const a = solo();
     a.start('b', 'c');
     a.propose(1, 'mine');
@@ -175,7 +175,7 @@ describe('a proposer (phase 1a, 2a)', () => {
     expect(a.state.acceptor.promised).toBe(ballot);
   });
 
-  test('says so where no number is left, and goes on as an acceptor', () => {
+  test('records a note and stays idle when it has no ballot numbers left', () => {
     const a = solo();
     const values = { proposer: counterMax };
     a.step({ type: 'start', disk: { ...emptyDisk, values } });
@@ -189,18 +189,18 @@ describe('a proposer (phase 1a, 2a)', () => {
 });
 
 describe('a learner', () => {
-  test('needs a majority under one ballot', () => {
+  test('learns a value only when a majority accepts it in the same ballot', () => {
     const a = solo(five);
     a.start('b', 'c', 'd', 'e');
     a.deliver('b', { type: 'accepted', ballot: 2, value: red });
     a.deliver('c', { type: 'accepted', ballot: 3, value: red });
     expect(delivered(a.deliver('d', { type: 'accepted', ballot: 3, value: red }))).toEqual([]);
-    // What comes late of an older ballot changes nothing.
+    // A delayed message from an older ballot is ignored.
     a.deliver('c', { type: 'accepted', ballot: 2, value: red });
     expect(delivered(a.deliver('e', { type: 'accepted', ballot: 3, value: red }))).toEqual(['b/1 red']);
   });
 
-  test('keeps the newest vote of each acceptor: an older one that comes late does not take its place', () => {
+  test('keeps each acceptor’s highest ballot when an older Accepted arrives late', () => {
     const a = solo(five);
     a.start('b', 'c', 'd', 'e');
     for (const ballot of [7, 3]) {
@@ -210,7 +210,7 @@ describe('a learner', () => {
     expect(delivered(a.deliver('d', { type: 'accepted', ballot: 7, value: red }))).toEqual(['b/1 red']);
   });
 
-  test('counts votes for one value: who votes for another under the same ballot lies', () => {
+  test('does not count an acceptance of a different value in the same ballot', () => {
     const a = solo(five);
     a.start('b', 'c', 'd', 'e');
     a.deliver('b', { type: 'accepted', ballot: 2, value: red });
@@ -219,7 +219,7 @@ describe('a learner', () => {
     expect(delivered(a.deliver('e', { type: 'accepted', ballot: 2, value: red }))).toEqual(['b/1 red']);
   });
 
-  test('learns once, and tells who asks', () => {
+  test('delivers the chosen value once and sends it to learners that ask', () => {
     const a = solo();
     a.start('b', 'c');
     expect(delivered(a.deliver('b', { type: 'chosen', ballot: 2, value: red }))).toEqual(['b/1 red']);
@@ -228,7 +228,7 @@ describe('a learner', () => {
   });
 });
 
-describe('a user', () => {
+describe('user requests', () => {
   const answers = (effects: ReturnType<Solo<PaxosState, PaxosMessage>['step']>) =>
     effects.flatMap((effect) => {
       if (effect.type === 'refuse') return [`${effect.request} ${effect.error}`];
@@ -237,7 +237,7 @@ describe('a user', () => {
       return [`${effect.request} ${String.fromCharCode(...payload)} of ${by}`];
     });
 
-  test('is told what was chosen, whatever it has proposed', () => {
+  test('replies with the chosen value, even if the user proposed another', () => {
     const a = solo();
     a.start('b', 'c');
     a.propose(1, 'mine');
@@ -247,7 +247,7 @@ describe('a user', () => {
     expect(answers(a.propose(3, 'late'))).toEqual(['3 red of b']);
   });
 
-  test('is refused what is too large, more than there is room for, and what nobody decides in time', () => {
+  test('fails requests that are too large, exceed the queue limit or time out', () => {
     const a = solo(undefined, { valueBytesMax: 1_024, requestTimeoutMs: 1_000 });
     a.start();
     expect(answers(a.propose(1, 'x'.repeat(1_025)))).toEqual(['1 too-large']);
@@ -258,7 +258,7 @@ describe('a user', () => {
     expect(answers(a.propose(259, 'x'))).toEqual([]);
   });
 
-  test('whose node may not propose has its value handed to who may, and again until something is chosen', () => {
+  test('forwards a non-proposer’s value to a proposer repeatedly until a value is chosen', () => {
     const a = new Solo<PaxosState, PaxosMessage>(paxosServer, {
       options: parseOptions({ proposers: 1 }),
       voters: ['b', 'a', 'c'],
@@ -272,14 +272,14 @@ describe('a user', () => {
   });
 });
 
-test('a value that is handed on is its sender’s own: nobody proposes in a third one’s name', () => {
+test('ignores a forwarded value that names a node other than the sender', () => {
   const a = solo();
   a.start('b', 'c');
   expect(a.deliver('b', { type: 'propose', value: blue })).toEqual([]);
   expect(typesTo(sent(a.deliver('b', { type: 'propose', value: red })), 'c')).toEqual(['prepare']);
 });
 
-test('the ballot that a node shows never falls, though it learns by a higher one than it has promised', () => {
+test('never lowers the observed ballot after learning from a ballot above its promise', () => {
   const a = solo();
   a.start('b', 'c');
   a.deliver('b', { type: 'chosen', ballot: 5, value: red });
@@ -288,7 +288,7 @@ test('the ballot that a node shows never falls, though it learns by a higher one
   expect(standing(a.state).reign).toBe(5);
 });
 
-test('a disk that another server has written is refused', () => {
+test('throws on startup if the disk contents are invalid', () => {
   const a = solo();
   const values = { acceptor: { promised: 'much', accepted: null } };
   expect(() => a.step({ type: 'start', disk: { ...emptyDisk, values } })).toThrow();

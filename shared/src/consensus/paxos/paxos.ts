@@ -10,7 +10,10 @@ import { forward, forwardTimer, onPropose, onRequestTimeout } from './requests.j
 import { createState, type PaxosState } from './state.js';
 import type { Step } from './step.js';
 
-/** Single-decree Paxos (Lamport, "Paxos Made Simple", 2001): the nodes choose one value of those that are proposed, once and for all. */
+/**
+ * The Process for single-decree Paxos (Lamport, "Paxos Made Simple", 2001), which chooses exactly one of the
+ * proposed values.
+ */
 export const paxosServer: Process<PaxosState, PaxosMessage, PaxosOptions> = {
   create: createState,
   step,
@@ -48,7 +51,7 @@ function handle(step: Step, event: ProcessEvent<PaxosMessage>): void {
       state.peers.splice(0, state.peers.length, ...state.peers.filter((peer) => peer !== event.peer));
       return;
     default:
-      // There is no store and no log, and nothing is expected of others that a suspicion would change.
+      // Paxos has no store or log, and does not use a failure detector.
       return;
   }
 }
@@ -76,7 +79,10 @@ function onMessage(step: Step, from: NodeId, message: PaxosMessage): void {
   }
 }
 
-/** The value of a user whose node may not propose. A node hands over its own alone, and none that its options would refuse. */
+/**
+ * Handles a value forwarded by a non-proposer. It is ignored unless it is the sender's own and within the
+ * size limit.
+ */
 function onForwarded(step: Step, from: NodeId, value: Value): void {
   const { learner, proposers, self, options } = step.state;
   if (!proposers.includes(self) || value.by !== from) return;
@@ -92,7 +98,10 @@ function onTimeout(step: Step, timer: string): void {
   return onRequestTimeout(step);
 }
 
-/** A node that has just come, or come back, may have missed everything. */
+/**
+ * Sends the chosen value or the current ballot's request to a newly connected peer, which may have missed all
+ * earlier messages.
+ */
 function onPeerUp(step: Step, peer: NodeId): void {
   const { peers, voters, self } = step.state;
   if (!peers.includes(peer)) peers.push(peer);

@@ -7,22 +7,25 @@ import { valueTold } from './value.js';
 export const proposerKey = 'proposer';
 export const ballotTimer = 'ballot';
 
-/** The wait after being pre-empted doubles up to so many times. */
+/** Maximum number of times that the backoff doubles after repeated pre-emption. */
 export const doublingsMax = 4;
 
-/** Proposes this value, unless it proposes one already: of several one alone can be chosen. */
+/** Starts proposing `value`, unless this node is already proposing one. */
 export function proposeValue(step: Step, value: Value): void {
   const { proposer } = step.state;
   proposer.value ??= value;
   if (proposer.ballot.phase === 'idle') prepare(step);
 }
 
-/** Phase 1a, with a number that it has never used: a restarted proposer finds the last one on its disk. */
+/**
+ * Starts phase 1a with a ballot that this node has never used. The ballot is persisted, so that it is not
+ * reused after a restart.
+ */
 export function prepare(step: Step): void {
   const { proposer, acceptor, self, voters } = step.state;
   const ballot = ballotAbove(Math.max(proposer.begun, proposer.highest, acceptor.promised), self, voters);
   if (ballot === null) {
-    // Only lies lead so far.
+    // Only a Byzantine node can exhaust the ballot numbers.
     note(step, 'no-ballot-left', { highest: proposer.highest });
     return endBallot(step);
   }
@@ -33,14 +36,14 @@ export function prepare(step: Step): void {
   askAcceptors(step);
 }
 
-/** Sends this phase's request to the acceptors that have not answered it, and again after a while: messages get lost. */
+/** Sends the current phase's request to all acceptors that have not responded, and sets the retry timer. */
 function askAcceptors(step: Step): void {
   const { state, effects } = step;
   for (const acceptor of state.acceptors) askAcceptor(step, acceptor);
   effects.push({ type: 'setTimer', timer: ballotTimer, afterMs: state.options.retryMs });
 }
 
-/** Sends this phase's request to one acceptor, unless that has answered it. */
+/** Sends the current phase's request to one acceptor, unless it has already responded. */
 export function askAcceptor(step: Step, acceptor: NodeId): void {
   const message = requestTo(step, acceptor);
   if (message !== null) send(step, acceptor, message, step.state.proposerWrite);
@@ -59,8 +62,9 @@ function requestTo({ state }: Step, acceptor: NodeId): PaxosMessage | null {
 }
 
 /**
- * Phase 2a, once a majority has promised: with the value of the highest proposal that any of them has accepted. Where they have accepted
- * nothing it is free to choose: what its user wants, or else what it has heard of, which it began this ballot to finish.
+ * Records a promise and starts phase 2a once a majority has promised. It proposes the value of the
+ * highest-numbered proposal that they report. If they report none, it proposes its user's value, or else the
+ * undecided value that it has seen accepted.
  */
 export function onPromise(step: Step, from: NodeId, { ballot, accepted }: Promised): void {
   const { proposer, learner, acceptors } = step.state;
@@ -71,7 +75,7 @@ export function onPromise(step: Step, from: NodeId, { ballot, accepted }: Promis
   if (promises.length < majority(acceptors.length)) return;
   const highest = highestOf(promises);
   const value = highest?.value ?? proposer.value ?? highestOf(Object.values(learner.accepted))?.value;
-  assert(value !== undefined, 'a ballot is begun to have something chosen');
+  assert(value !== undefined, 'a proposer has a value when it starts a ballot');
   if (highest === null) note(step, 'value-free', { ballot, ...valueTold(value) });
   else note(step, 'value-bound', { ballot, ...valueTold(value), earlier: highest.ballot });
   proposer.ballot = { phase: 'accepting', ballot, value };
@@ -86,7 +90,7 @@ function highestOf(promises: readonly (Proposal | null)[]): Proposal | null {
   return highest;
 }
 
-/** An acceptor has promised a higher ballot: this one comes to nothing, and the next one goes above that. */
+/** Abandons a ballot that an acceptor has rejected, and schedules a higher one after a random backoff. */
 export function onRefused(step: Step, from: NodeId, { ballot, promised }: Refused): void {
   const { state, effects } = step;
   const { proposer, acceptors, options, random } = state;
@@ -108,7 +112,7 @@ export function onBallotTimeout(step: Step): void {
   else if (phase !== 'idle') askAcceptors(step);
 }
 
-/** Nothing is left to propose. */
+/** Makes the proposer idle and cancels its retry timer. */
 export function endBallot({ state, effects }: Step): void {
   state.proposer.ballot = { phase: 'idle' };
   state.proposer.preempted = 0;

@@ -19,7 +19,7 @@ const senders: Senders<PaxosMessage> = {
   chosen: 'server',
 };
 
-/** Single-decree Paxos, as host and simulator know it. */
+/** The single-decree Paxos protocol definition, as used by the runtime and the simulator. */
 export const paxos: Protocol<PaxosState, never, PaxosMessage, PaxosOptions> = {
   ...facts,
   instances: { server: { ...facts.instances.server, process: paxosServer } },

@@ -18,7 +18,10 @@ const diskSchema = v.object({
   [chosenKey]: v.optional(v.nullable(proposalSchema), null),
 });
 
-/** Begins with what the disk holds: promises, what was accepted, the last ballot begun, what was chosen. Throws when no server wrote that. */
+/**
+ * Restores the promise, the accepted proposal, the last ballot and the chosen value from disk. Throws if the
+ * disk contents are invalid.
+ */
 export function onStart(step: Step, disk: DiskImage): void {
   const { state, effects } = step;
   const { self, voters, acceptor, proposer, learner } = state;

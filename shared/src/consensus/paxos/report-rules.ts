@@ -3,7 +3,7 @@ import { rules } from './rules.js';
 
 const rule = (name: string) => ruleNamed(rules, name);
 
-/** Those of the rules that what nodes accepted and learned can show to be broken. */
+/** The Paxos invariants that can be checked from the accepted and learned values in traces. */
 export const reportRules: readonly ReportRule[] = [
   { ...rule('one-value-a-ballot'), kind: 'one-value', note: 'accepted', subject: 'ballot' },
   { ...rule('one-value-chosen'), kind: 'one-value', note: 'chosen', subject: null },

@@ -7,10 +7,10 @@ import { encodeDecision } from './value.js';
 const requestTimer = 'request';
 export const forwardTimer = 'forward';
 
-/** Users' requests that may wait for the decision; beyond, `busy`. */
+/** Maximum number of user requests that may wait for the decision. Further requests are refused as `busy`. */
 const requestsMax = 256;
 
-/** A user proposes a value. The answer is what is chosen, which may be another. */
+/** Handles a user's proposal. The reply contains the chosen value, which may be a different one. */
 export function onPropose(step: Step, request: RequestId, payload: Uint8Array): void {
   const { state, effects, now } = step;
   const { requests, options, learner, self } = state;
@@ -27,7 +27,10 @@ export function onPropose(step: Step, request: RequestId, payload: Uint8Array): 
   }
 }
 
-/** A node that may not propose hands its value to one that may, again and again, since that one may crash. */
+/**
+ * Proposes the value on a proposer. Any other node forwards it repeatedly, because the proposer that receives
+ * it may crash.
+ */
 function proposeOrForward(step: Step, value: Value): void {
   const { proposers, proposer, self } = step.state;
   if (proposers.includes(self)) return proposeValue(step, value);
@@ -52,7 +55,7 @@ export function answerAll({ state, effects }: Step, value: Value): void {
   effects.push({ type: 'cancelTimer', timer: forwardTimer });
 }
 
-/** Tells users that nothing was decided in time. Their values may still be chosen. */
+/** Fails the requests whose deadline has passed. Their values may still be chosen later. */
 export function onRequestTimeout(step: Step): void {
   const { effects, now } = step;
   const { requests } = step.state;

@@ -1,10 +1,13 @@
 import type { NodeId } from '../../core/index.js';
 import type { PaxosOptions } from './options.js';
 
-/** The nodes that propose, and those that accept. Everybody learns. */
+/** The nodes that act as proposers and as acceptors. Every node is a learner. */
 export type Roles = { readonly proposers: readonly NodeId[]; readonly acceptors: readonly NodeId[] };
 
-/** Together, each voter holds all roles; apart, the first of them propose and the others, at least one, accept. */
+/**
+ * Assigns Paxos roles to the voters. By default each has both roles. Otherwise the first `proposers` voters
+ * propose, and the rest (at least one) accept.
+ */
 export function rolesOf(voters: readonly NodeId[], { proposers }: PaxosOptions): Roles {
   const apart = Math.min(proposers, voters.length - 1);
   if (apart <= 0) return { proposers: voters, acceptors: voters };

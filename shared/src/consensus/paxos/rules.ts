@@ -1,20 +1,23 @@
 import { rulesOf } from '../../core/index.js';
 
 const sentences = {
-  'new-ballot': 'Whoever tries again takes a number that it has never used.',
-  'one-value-a-ballot': 'Under one ballot one value alone is proposed.',
+  'new-ballot': 'A proposer never reuses a ballot number.',
+  'one-value-a-ballot': 'At most one value is proposed in each ballot.',
   'safe-proposal':
-    'A value is proposed only where no other can have been chosen, or still be chosen, under a lower ballot.',
-  'promise-kept': 'Who has promised a ballot accepts nothing below it.',
-  'highest-reported': 'A promise tells the highest proposal that was accepted.',
-  'one-value-chosen': 'A single value is chosen.',
-  'learned-is-chosen': 'Nobody learns a value that has not been chosen.',
-  'proposed-by-somebody': 'What is chosen was proposed by who it is said to come from.',
+    'A value is proposed only if no other value has been chosen, or can still be chosen, in a lower ballot.',
+  'promise-kept': 'An acceptor that has promised a ballot accepts no lower ballot.',
+  'highest-reported': 'A promise reports the highest-numbered proposal that the acceptor has accepted.',
+  'one-value-chosen': 'At most one value is chosen.',
+  'learned-is-chosen': 'A node learns a value only if it has been chosen.',
+  'proposed-by-somebody': 'The chosen value was submitted by the node that it names.',
   'all-learn':
-    'Once somebody has proposed a value, or accepted one, everybody who stays learns what is chosen.',
+    'Once a value is proposed or accepted, every node that stays up eventually learns the chosen value.',
 } as const;
 
 export type RuleName = keyof typeof sentences;
 
-/** "Paxos Made Simple", 2.1 and 2.2: the safety requirements, P1a, P2c, and what a learner may say. */
+/**
+ * The invariants of Paxos: the safety requirements, P1a and P2c from sections 2.1 and 2.2 of "Paxos Made
+ * Simple", and eventual learning.
+ */
 export const rules = rulesOf(sentences);

@@ -12,17 +12,17 @@ import type { Proposal, Value } from './messages.js';
 import type { PaxosOptions } from './options.js';
 import { type Roles, rolesOf } from './roles.js';
 
-/** What an acceptor must not forget: it is on disk before anybody hears of it. */
+/** An acceptor's persistent state. It is written to disk before any message reveals it. */
 export type Acceptor = {
-  /** It accepts nothing below this ballot; 0 before its first promise. */
+  /** The highest ballot promised, or 0 before the first promise. Lower ballots are rejected. */
   promised: Reign;
-  /** The highest proposal that it has accepted. */
+  /** The highest-numbered proposal that the acceptor has accepted. */
   accepted: Proposal | null;
 };
 
 /**
- * A proposer's ballot. `preparing`: it collects promises (phase 1). `accepting`: it has named a value (phase 2). `waiting`: it was
- * pre-empted and tries again later.
+ * The state of a proposer's current ballot. `preparing` collects promises (phase 1), `accepting` has proposed
+ * a value (phase 2), and `waiting` backs off after pre-emption.
  */
 export type Ballot =
   | { readonly phase: 'idle' }
@@ -35,26 +35,29 @@ export type Ballot =
   | { readonly phase: 'accepting'; readonly ballot: Reign; readonly value: Value };
 
 export type Proposer = {
-  /** The value that it proposes where it is free to choose, its own user's or one that was forwarded; null: nobody has asked for anything. */
+  /**
+   * The value to propose if no earlier proposal constrains the choice. It is the local user's or a forwarded
+   * one, or null if there is none.
+   */
   value: Value | null;
   ballot: Ballot;
-  /** The last ballot that it has begun: on disk before anybody hears of it, since it must never be used again. */
+  /** The last ballot that this proposer started. It is persisted before use, so that it is never reused. */
   begun: Reign;
-  /** The promise that an acceptor has refused its last ballot for. */
+  /** The promised ballot reported in the most recent rejection. */
   highest: Reign;
-  /** How often in a row it was pre-empted. */
+  /** Number of consecutive pre-emptions, which determines the backoff. */
   preempted: number;
 };
 
 export type Learner = {
-  /** The highest proposal that each acceptor is known to have accepted. */
+  /** The highest-numbered proposal that each acceptor is known to have accepted. */
   readonly accepted: { [acceptor: NodeId]: Proposal };
   chosen: Proposal | null;
-  /** When it last asked, something had been accepted and nothing chosen, as far as it knew. */
+  /** True if, at the last poll, this learner knew of an accepted value but of no chosen one. */
   wasUnfinished: boolean;
 };
 
-/** One user's request, which is answered with what is chosen. */
+/** A user's request that is waiting for the chosen value, with its deadline. */
 export type Request = { readonly request: RequestId; readonly untilMs: number };
 
 export type PaxosState = JumpGuard &
@@ -66,15 +69,15 @@ export type PaxosState = JumpGuard &
     readonly acceptor: Acceptor;
     readonly proposer: Proposer;
     readonly learner: Learner;
-    /** Oldest first. */
+    /** The pending user requests, oldest first. */
     readonly requests: Request[];
-    /** Nodes that it has a link to. */
+    /** The nodes to which this node currently has a link. */
     readonly peers: NodeId[];
     lastWrite: WriteId;
     durableWrite: WriteId;
-    /** The last write of what the acceptor has promised and accepted. */
+    /** The latest write of the acceptor's state. */
     acceptorWrite: WriteId;
-    /** The last write of a ballot's number. */
+    /** The latest write of the proposer's ballot number. */
     proposerWrite: WriteId;
   };
 

@@ -9,19 +9,19 @@ import type { PaxosState } from './state.js';
 import { encodeDecision } from './value.js';
 
 type Server = Solo<PaxosState, PaxosMessage>;
-/** What happens to a server, and all that it does then. */
+/** An action on a server, and all the effects that it is expected to produce. */
 type Case = readonly [what: (a: Server) => readonly Effect<PaxosMessage>[], does: readonly string[]];
 
 const red: Value = { by: 'b', payload: bytes('red') };
 const own: Value = { by: 'a', payload: bytes('own') };
-/** As notes tell them: whose they are, how they begin (in hexadecimal), a digest. */
+/** Value summaries as they appear in notes: the submitter, a hexadecimal preview and a digest. */
 const redTold = 'by b, value 726564, digest b1f51a511f1da0cd';
 const ownTold = 'by a, value 6f776e, digest 5b3975651c3cab92';
 const ownAnswer = JSON.stringify(String.fromCharCode(...encodeDecision(own)));
 const redShown = 'value {by b, payload "red"}';
 const ownShown = 'value {by a, payload "own"}';
 
-/** Node `a` of three; its ballots are 1, 4, 7. */
+/** Creates node `a` of three voters. Its ballots are 1, 4, 7. */
 function solo(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}): Server {
   return new Solo(paxosServer, { options: parseOptions(options), voters });
 }
@@ -38,13 +38,13 @@ const deliver = (from: string, message: PaxosMessage) => (a: Server) => a.delive
 const fire = (timer: string, afterMs: number) => (a: Server) => a.fire(timer, afterMs);
 const propose = (request: number, text: string) => (a: Server) => a.propose(request, text);
 
-/** What the server draws, in its order: `[1, 6]` for one from 1 to 6. */
+/** Reproduces the server's random numbers in order, one for each inclusive range. */
 function draws(...ranges: readonly (readonly [number, number])[]): readonly number[] {
   const random = seedRandom(1, 'paxos');
   return ranges.map(([from, to]) => nextInt(random, from, to));
 }
 
-test('a proposer asks those that have not answered, and tells everybody what is chosen', () => {
+test('a proposer retries unanswered requests until a value is chosen, then announces it', () => {
   const [idle, soon] = draws([4_000, 8_000], [400, 800]);
   play(solo(), [
     [start, ['connect, peer b', 'connect, peer c', `ask in ${idle} ms`]],
@@ -61,7 +61,7 @@ test('a proposer asks those that have not answered, and tells everybody what is 
         'ballot in 300 ms',
       ],
     ],
-    // A second user waits for the same decision, and the timer runs for the first.
+    // A second request waits for the same decision. The timer stays set for the first.
     [propose(2, 'other'), []],
     [flush, []],
     [up('c'), ['c <- prepare, ballot 1']],
@@ -108,7 +108,7 @@ test('a proposer asks those that have not answered, and tells everybody what is 
         'no forward',
       ],
     ],
-    // All is done: timers that fire late do nothing, and nobody else's word changes anything.
+    // After the decision, late timers and Accepted messages have no effect.
     [fire('ballot', 300), []],
     [fire('ask', 300), []],
     [fire('request', 60_000), []],
@@ -128,7 +128,7 @@ test('a proposer asks those that have not answered, and tells everybody what is 
   ]);
 });
 
-test('an acceptor writes what binds it, and finishes what nobody else does', () => {
+test('an acceptor persists its promises and votes, and starts a ballot to finish an undecided value', () => {
   const [soonAgain, alone] = draws([400, 800], [400, 800]);
   const [idle, soon, first, again, second, later, third, last] = draws(
     [4_000, 8_000],
@@ -191,7 +191,7 @@ test('an acceptor writes what binds it, and finishes what nobody else does', () 
         `ask in ${later} ms`,
       ],
     ],
-    // One ballot is enough.
+    // No second ballot starts while one is in progress.
     [fire('ask', 800), [`${asked[third ?? 0]} <- ask`, `ask in ${last} ms`]],
     [deliver('b', { type: 'promise', ballot: 4, accepted: null }), []],
     [
@@ -203,13 +203,13 @@ test('an acceptor writes what binds it, and finishes what nobody else does', () 
       ],
     ],
     [flush, []],
-    // It knows from its disk that something was accepted, and asks soon.
+    // After a restart, the accepted proposal on disk selects the short polling interval.
     [(a) => a.restart(), ['connect, peer b', 'connect, peer c', `ask in ${soonAgain} ms`]],
     [fire('ask', 800), [`ask in ${alone} ms`]],
   ]);
 });
 
-test('a proposer that is pre-empted waits longer each time, up to a bound, and begins above what it was refused for', () => {
+test('a pre-empted proposer backs off exponentially up to a limit and retries above the promised ballot', () => {
   const a = solo(['a', 'b', 'c'], { backoffMs: 100 });
   a.start('b', 'c');
   a.propose(1, 'own');
@@ -220,7 +220,7 @@ test('a proposer that is pre-empted waits longer each time, up to a bound, and b
   waits.forEach((ms, i) => {
     const [ballot, promised] = [3 * i + 1, 3 * i + 3];
     play(a, [
-      // Neither an older ballot's refusal counts, nor that of a node which accepts nothing, nor one that leaves no number above it.
+      // Rejections are ignored if they name another ballot, come from a non-acceptor or jump too far.
       [deliver('c', { type: 'refused', ballot: ballot + 3, promised: ballot + 5 }), []],
       [deliver('d', { type: 'refused', ballot, promised }), []],
       [deliver('c', { type: 'refused', ballot, promised: 2 ** 47 }), []],
@@ -241,7 +241,7 @@ test('a proposer that is pre-empted waits longer each time, up to a bound, and b
         ],
       ],
       [flush, []],
-      // Promises for the last ballot count for nothing now.
+      // Promises for the previous ballot are now ignored.
       ...['a', 'b', 'c'].map(
         (from): Case => [deliver(from, { type: 'promise', ballot, accepted: null }), []],
       ),
@@ -249,7 +249,7 @@ test('a proposer that is pre-empted waits longer each time, up to a bound, and b
   });
 });
 
-test('without a backoff a proposer goes on at once, above whatever it was refused for', () => {
+test('a pre-empted proposer with no backoff immediately retries above the promised ballot', () => {
   const a = solo(['a', 'b', 'c'], { backoffMs: 0 });
   a.start('b');
   a.propose(1, 'own');
@@ -261,7 +261,7 @@ test('without a backoff a proposer goes on at once, above whatever it was refuse
   ]);
 });
 
-test('a learner counts the first vote of an acceptor under a ballot, and a decision once', () => {
+test('a learner counts only an acceptor’s first vote in a ballot, and learns only once', () => {
   const a = solo(['a', 'b', 'c', 'd', 'e']);
   a.start('b');
   const [, soon] = draws([4_000, 8_000], [400, 800]);
@@ -270,7 +270,7 @@ test('a learner counts the first vote of an acceptor under a ballot, and a decis
     [deliver('c', { type: 'accepted', ballot: 2, value: own }), []],
     [deliver('c', { type: 'accepted', ballot: 2, value: red }), []],
     [deliver('d', { type: 'accepted', ballot: 2, value: red }), []],
-    // Nobody wants anything of who comes back: it proposes nothing.
+    // The node is not proposing, so it sends nothing to a peer that reconnects.
     [up('b'), []],
   ]);
   const late = solo();
@@ -281,7 +281,7 @@ test('a learner counts the first vote of an acceptor under a ballot, and a decis
   play(late, [[deliver('c', { type: 'accepted', ballot: 2, value: red }), []]]);
 });
 
-test('a value that is chosen ends the row of pre-emptions, and one that nobody wants any more begins no ballot', () => {
+test('learning the chosen value resets the backoff and stops further ballots', () => {
   const a = solo();
   a.start('b', 'c');
   a.propose(1, 'own');
@@ -291,7 +291,7 @@ test('a value that is chosen ends the row of pre-emptions, and one that nobody w
   play(a, [[fire('ballot', 100), []]]);
 });
 
-test('where some propose and others accept, each does its own part alone', () => {
+test('with separate roles, proposers do not accept and acceptors do not propose', () => {
   const roles = { proposers: 1, valueBytesMax: 1_024 };
   const proposer = solo(['a', 'b', 'c'], roles);
   proposer.start('b', 'c');
@@ -310,7 +310,7 @@ test('where some propose and others accept, each does its own part alone', () =>
       ],
     ],
     [flush, []],
-    // Its own promise would be worth nothing.
+    // The proposer is not an acceptor, so its own promise does not count.
     [deliver('a', { type: 'promise', ballot: 1, accepted: null }), []],
     [deliver('b', { type: 'promise', ballot: 1, accepted: null }), []],
     [
@@ -336,13 +336,13 @@ test('where some propose and others accept, each does its own part alone', () =>
     [up('b'), []],
     [fire('forward', 300), [`b <- propose, ${ownShown}`, 'forward in 300 ms']],
   ]);
-  // It finishes nothing itself: only proposers may.
+  // A pure acceptor never starts a ballot to finish an undecided value.
   acceptor.deliver('c', { type: 'accepted', ballot: 1, value: red });
   acceptor.fire('ask', 800);
   expect(told(acceptor.fire('ask', 800)).filter((line) => line.startsWith('ballot'))).toEqual([]);
 });
 
-test('a tab without a vote hands its user’s value over, and what it says of ballots and decisions counts for nothing', () => {
+test('a non-voter forwards its user’s value, and voters ignore its protocol messages', () => {
   const tab = solo(['b', 'c', 'd']);
   tab.start('b', 'e');
   play(tab, [
@@ -361,7 +361,7 @@ test('a tab without a vote hands its user’s value over, and what it says of ba
     [deliver('tab', { type: 'promise', ballot: 1, accepted: null }), []],
     [deliver('tab', { type: 'refused', ballot: 1, promised: 9 }), []],
   ]);
-  // Once it knows the decision it tells it to no newcomer: voters do.
+  // Only voters announce the chosen value to new peers.
   tab.deliver('b', { type: 'chosen', ballot: 1, value: red });
   play(tab, [[up('f'), []]]);
   voter.deliver('b', { type: 'chosen', ballot: 2, value: red });
@@ -369,7 +369,7 @@ test('a tab without a vote hands its user’s value over, and what it says of ba
   play(voter, [[deliver('tab', { type: 'propose', value: late }), [`tab <- chosen, ballot 2, ${redShown}`]]]);
 });
 
-test('users are told in time that nothing was decided, each by its own deadline', () => {
+test('times out each request at its own deadline, and refuses reads and control requests', () => {
   const a = solo(['b', 'a', 'c'], { requestTimeoutMs: 1_000, proposers: 1 });
   a.start();
   play(a, [
@@ -391,7 +391,7 @@ test('users are told in time that nothing was decided, each by its own deadline'
   ]);
 });
 
-test('a proposer takes the largest value that its options allow from another node', () => {
+test('a proposer accepts a forwarded value of exactly the maximum size', () => {
   const a = solo(['a', 'b', 'c'], { valueBytesMax: 1_024 });
   a.start('b');
   const value = { by: 'b', payload: new Uint8Array(1_024) };

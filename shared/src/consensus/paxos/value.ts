@@ -6,10 +6,10 @@ import { previewMax } from '../../trace/index.js';
 import { decodeValue, encodeValue, previewOf } from '../../wire/index.js';
 import type { Value } from './messages.js';
 
-/** As many as the trace tells of what is delivered. */
+/** Length of a value's digest in bytes. It matches the digests of deliveries in the trace. */
 const digestBytes = 8;
 
-/** One word for a value, the same for equal ones: who proposed it, and a digest of its bytes. */
+/** Returns a string that identifies a value by its submitter and the digest of its payload. */
 export function valueName({ by, payload }: Value): string {
   return `${by}/${digestOf(payload)}`;
 }
@@ -18,10 +18,13 @@ function digestOf(payload: Uint8Array): string {
   return bytesToHex(sha256(payload).subarray(0, digestBytes));
 }
 
-/** What the notes tell of a value: whose it is, how it begins, and its digest. */
+/** A summary of a value for trace notes: its submitter, a preview of its payload and its digest. */
 export type ValueTold = { readonly by: string; readonly value: string; readonly digest: string };
 
-/** What has been told once, by its bytes, which never change: a screen asks at every step, and 64 kB take a while to read. */
+/**
+ * Caches summaries by payload, which is immutable. `observe` needs one at every step, and hashing 64 kB is
+ * slow.
+ */
 const told = new WeakMap<Uint8Array, ValueTold>();
 
 export function valueTold({ by, payload }: Value): ValueTold {
@@ -34,12 +37,12 @@ export function valueTold({ by, payload }: Value): ValueTold {
 
 const decisionSchema = v.strictObject({ by: NodeNameSchema, payload: v.instance(Uint8Array) });
 
-/** The answer to whoever proposed something: what was chosen. */
+/** Encodes the chosen value as the reply to a `propose` request. */
 export function encodeDecision({ by, payload }: Value): Uint8Array {
   return encodeValue({ by, payload });
 }
 
-/** Reads the answer to a `propose`. Throws when it is none. */
+/** Decodes the reply to a `propose` request. Throws if it is malformed. */
 export function decodeDecision(result: Uint8Array): Value {
   return v.parse(decisionSchema, decodeValue(result));
 }

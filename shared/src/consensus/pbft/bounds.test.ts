@@ -15,14 +15,20 @@ import {
 
 const [a, b] = [request('a', 1), request('b', 1)];
 
-/** r1 with a liar as its primary, and all else that it hears said by the test. */
+/**
+ * Creates a group in which only r1 is correct. The test sends all messages in the names of the other
+ * replicas.
+ */
 function backup(given: ConstructorParameters<typeof TestGroup>[1] = {}): TestGroup {
   const group = new TestGroup(4, given);
   for (const id of ['r0', 'r2', 'r3']) group.lie(id);
   return group;
 }
 
-/** `r2`, which has asked for view 1 as all others have, and its liar of a primary, whose view begins with these. */
+/**
+ * Creates a group in which `r2` has entered view 1, whose Byzantine primary has proposed these sequence
+ * numbers in its NEW-VIEW.
+ */
 const entered = (sequences: readonly number[]): TestGroup => {
   const group = new TestGroup(4, { checkpointInterval: 16, window: 64 });
   group.lie('r1');
@@ -35,7 +41,7 @@ const entered = (sequences: readonly number[]): TestGroup => {
   return group;
 };
 
-it('a silent primary is left in time, though a client gives up soon and asks anew, which fills its share', () => {
+it('replaces a silent primary in time even if an impatient client keeps filling its request quota', () => {
   const group = new TestGroup(4, { viewTimeoutMs: 10_000 });
   group.crash('r0');
   for (let second = 0; second < 11; second++) {
@@ -49,8 +55,8 @@ it('a silent primary is left in time, though a client gives up soon and asks ane
   ]);
 });
 
-describe('batches', () => {
-  it('hold so many bytes at most, unless a single request is larger', () => {
+describe('batching', () => {
+  it('limits the bytes in a batch, and sends a larger request in a batch of its own', () => {
     const group = new TestGroup(4, { requestsPerBatchMax: 64, bytesPerBatchMax: 1_024, pipelineMax: 1 });
     const sizes = [1, 1_024, 1, 1_023, 1, 2_000, 1];
     sizes.forEach((size, i) => {
@@ -63,11 +69,11 @@ describe('batches', () => {
           sent.push(effect.message.batch.length);
     };
     group.pass(1_000);
-    // The first went alone, before the others were there.
+    // The first request was proposed alone, before the others arrived.
     expect(sent).toEqual([1, 2, 1, 1, 1]);
   });
 
-  it('that come for a digest that is waited for are taken, and no others', () => {
+  it('ignores a batch that does not match an accepted digest', () => {
     const group = backup();
     const lacking = { ...prePrepare('r0', 0, 1, [a]), batch: [b] };
     group.say('r0', lacking, 'r1');
@@ -77,8 +83,8 @@ describe('batches', () => {
   });
 });
 
-describe('a batch that a new view demands and a replica lacks', () => {
-  it('is asked for at once, and comes with the pre-prepare, where that is told again, and no other does', () => {
+describe('a missing batch referenced by a NEW-VIEW', () => {
+  it('is requested immediately, and accepted from a retransmitted pre-prepare only if the digest matches', () => {
     const group = new TestGroup();
     group.lie('r1');
     const prepared = certificate('r0', ['r2', 'r3'], proposal(0, 1, [a]));
@@ -88,7 +94,7 @@ describe('a batch that a new view demands and a replica lacks', () => {
     expect(group.notes.filter(({ code }) => code === 'batch-missing')).toEqual([
       { node: 'r2', code: 'batch-missing', data: { view: 1, sequence: 1 } },
     ]);
-    // The view may be over before the next tick of the status timer.
+    // The view may time out before the next status tick.
     const asked = group.underWay('status').filter(({ from }) => from === 'r2');
     const missing = [batchDigest([a])];
     expect(asked.map(({ to, message }) => [to, message])).toMatchObject(
@@ -101,7 +107,7 @@ describe('a batch that a new view demands and a replica lacks', () => {
     expect(group.state('r2').slots[1]?.batch).toEqual([a]);
   });
 
-  it('is asked for no more once the view is left', () => {
+  it('is no longer requested after the replica leaves the view', () => {
     const group = entered([1, 2]);
     expect(statusOf(group.state('r2'))).toMatchObject({ missing: [batchDigest([a]), batchDigest([a])] });
     for (const signer of ['r0', 'r1'])
@@ -110,8 +116,8 @@ describe('a batch that a new view demands and a replica lacks', () => {
   });
 });
 
-describe('a batch that a new view demands in many places', () => {
-  it('fills sixteen of them at once, since one write has to hold them', () => {
+describe('a batch that a NEW-VIEW assigns to many sequence numbers', () => {
+  it('fills at most sixteen slots per step, to bound the size of the disk write', () => {
     const group = entered(Array.from({ length: 20 }, (_, i) => i + 1));
     const filled = (): number =>
       Object.values(group.state('r2').slots).filter(({ batch }) => batch !== null).length;
@@ -123,9 +129,9 @@ describe('a batch that a new view demands in many places', () => {
   });
 });
 
-describe('words of other views', () => {
+describe('messages from other views', () => {
   const body = proposal(0, 1, [a]);
-  it('that are older do not take the place of newer ones, of prepares and of commits', () => {
+  it('does not replace a stored PREPARE or COMMIT with one from an older view', () => {
     const group = backup();
     for (const view of [2, 1, 0]) {
       group.say('r3', { type: 'prepare', prepare: prepare('r3', { ...body, view }) }, 'r1');
@@ -136,24 +142,24 @@ describe('words of other views', () => {
   });
 
   it.each<[string, string, PbftMessage]>([
-    ['a commit of a stranger', 'x', { type: 'commit', ...body }],
-    ['a commit in its own name', 'r1', { type: 'commit', ...body }],
-    ['a prepare in its own name', 'r3', { type: 'prepare', prepare: prepare('r1', body) }],
-    ['a prepare of a stranger', 'r3', { type: 'prepare', prepare: prepare('x', body) }],
-    ['a prepare of the primary', 'r3', { type: 'prepare', prepare: prepare('r0', body) }],
+    ['a commit from a non-replica', 'x', { type: 'commit', ...body }],
+    ['a commit in the receiver’s own name', 'r1', { type: 'commit', ...body }],
+    ['a prepare in the receiver’s own name', 'r3', { type: 'prepare', prepare: prepare('r1', body) }],
+    ['a prepare from a non-replica', 'r3', { type: 'prepare', prepare: prepare('x', body) }],
+    ['a prepare from the primary', 'r3', { type: 'prepare', prepare: prepare('r0', body) }],
     ['a commit above the high watermark', 'r3', { type: 'commit', ...body, sequence: 9 }],
     [
       'a prepare above the high watermark',
       'r3',
       { type: 'prepare', prepare: prepare('r3', { ...body, sequence: 9 }) },
     ],
-  ])('%s leaves nothing behind', (_what, from, message) => {
+  ])('ignores %s', (_what, from, message) => {
     const group = backup();
     group.say(from, message, 'r1');
     expect(group.state('r1').slots).toEqual({});
   });
 
-  it('that have passed leave nothing behind', () => {
+  it('ignores a PREPARE or COMMIT from an earlier view', () => {
     const group = new TestGroup();
     group.ask('client', ...group.ids);
     for (const id of ['r1', 'r2', 'r3']) group.fire(id, 'view');
@@ -164,7 +170,7 @@ describe('words of other views', () => {
     expect(Object.keys(group.state('r2').slots)).toEqual(['1']);
   });
 
-  it('take the place of what the same replica has said of another batch, and the same word changes nothing', () => {
+  it('replaces a replica’s PREPARE with its later one for another batch, and ignores a duplicate', () => {
     const group = backup();
     const say = (batch: Batch): unknown => {
       group.say('r3', { type: 'prepare', prepare: prepare('r3', proposal(0, 1, batch)) }, 'r1');
@@ -175,7 +181,7 @@ describe('words of other views', () => {
     expect(say([b])).toEqual(prepare('r3', proposal(0, 1, [b])));
   });
 
-  it('wait for their view where they are pre-prepares of the next, the newest eight, one for each place', () => {
+  it('buffers the latest eight pre-prepares for the next view, one per sequence number', () => {
     const group = backup({ checkpointInterval: 16, window: 64 });
     const early = () =>
       group.state('r1').early.map(
@@ -185,7 +191,7 @@ describe('words of other views', () => {
           },
         }) => `${view}/${sequence}`,
       );
-    // r1 is the primary of view 1 itself, and views further on may never come.
+    // r1 is itself the primary of view 1, and later views may never start.
     group.say('r3', prePrepare('r2', 2, 1, [a]), 'r1');
     group.say('r3', prePrepare('r1', 1, 1, [a]), 'r1');
     expect(early()).toEqual([]);
@@ -203,7 +209,7 @@ describe('words of other views', () => {
         }) => sequence,
       ),
     ).toEqual([3, 4, 6, 7, 8, 9, 10, 5]);
-    // Their view is left before it has begun.
+    // The replica leaves view 1 before it has started.
     for (const signer of ['r0', 'r1'])
       other.say('r1', { type: 'viewChange', viewChange: viewChange(signer, 3) }, 'r2');
     expect(other.state('r2')).toMatchObject({ view: 3, isActive: false });
@@ -213,7 +219,7 @@ describe('words of other views', () => {
 });
 
 describe('a slot', () => {
-  it('keeps the last five batches that were accepted in it, the one that prepared among them', () => {
+  it('stores at most five accepted batches and never evicts the one that prepared', () => {
     const group = new TestGroup(4);
     for (const id of ['r0', 'r1', 'r3']) group.lie(id);
     const state = group.state('r2');
@@ -224,7 +230,8 @@ describe('a slot', () => {
     for (const from of ['r1', 'r3'])
       group.say(from, { type: 'prepare', prepare: prepare(from, proposal(0, 1, batches[0] ?? [])) }, 'r2');
     expect(state.slots[1]?.prepared).not.toBeNull();
-    // Later views accept others there, and none of them prepares. r2 is the primary of some.
+    // Later views accept other batches in this slot, and none of them prepares. r2 is the primary of some of
+    // those views.
     const accepts = (view: number, batch: Batch): void => {
       state.view = view;
       const primary = group.ids[view % 4] ?? '';
@@ -237,7 +244,7 @@ describe('a slot', () => {
     });
     expect(kept()).toEqual([0, 3, 4, 5, 7]);
     expect(new Set(state.slots[1]?.kept.map(({ place }) => place))).toEqual(new Set([0, 1, 2, 3, 4]));
-    // What is accepted again is as good as new, and the null request takes no place.
+    // A batch that is accepted again becomes the newest, and the null request is not stored.
     accepts(8, batches[3] ?? []);
     accepts(9, batches[8] ?? []);
     accepts(11, []);

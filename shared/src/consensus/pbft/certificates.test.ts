@@ -11,35 +11,35 @@ const other = 'e'.repeat(64);
 const states = (signer: string, sequence = 4, what = digest): SignedCheckpoint =>
   signed(signer, 'checkpoint', { sequence, digest: what });
 
-describe('a batch has prepared (4.4, P)', () => {
-  it('by its primary and as many backups as make a quorum with it', () => {
+describe('validatePreparedCertificate (section 4.4)', () => {
+  it('requires a pre-prepare and enough prepares to form a quorum', () => {
     expect(preparedFault(group, certificate('r2', ['r0', 'r1'], body), 3)).toBeNull();
     expect(preparedFault(group, certificate('r2', ['r0', 'r1', 'r3'], body), 3)).toBeNull();
     expect(preparedFault(group, certificate('r2', ['r0'], body), 3)).toBe('too few prepares');
   });
 
-  it('in a view before the one that is asked for', () => {
-    expect(preparedFault(group, certificate('r2', ['r0', 'r1'], body), 2)).toBe('of a later view');
+  it('rejects a certificate that is not from an earlier view', () => {
+    expect(preparedFault(group, certificate('r2', ['r0', 'r1'], body), 2)).toBe('certificate is not from an earlier view');
   });
 
   it.each([
     ['view', { ...body, view: 1 }],
-    ['place', { ...body, sequence: 6 }],
+    ['sequence number', { ...body, sequence: 6 }],
     ['batch', { ...body, digest: other }],
-  ])('by no prepares of another %s', (_what, else_) => {
+  ])('rejects a certificate with a prepare for a different %s', (_what, else_) => {
     const made = {
       ...certificate('r2', ['r0'], body),
       prepares: [prepare('r0', body), prepare('r1', else_)],
     };
-    expect(preparedFault(group, made, 3)).toBe('prepares of something else');
+    expect(preparedFault(group, made, 3)).toBe('prepare does not match the pre-prepare');
   });
 });
 
-describe('a checkpoint is proven (4.3)', () => {
+describe('checkpoint proofs (section 4.3)', () => {
   const fault = (sequence: number, what: string, proof: readonly SignedCheckpoint[]): string | null =>
     checkpointFault(group, { sequence, digest: what, proof }, 4, 3);
 
-  it('by equal statements of as many replicas as are needed', () => {
+  it('requires matching statements from the given number of replicas', () => {
     expect(
       fault(
         4,
@@ -49,40 +49,40 @@ describe('a checkpoint is proven (4.3)', () => {
     ).toBeNull();
     expect(fault(4, digest, [states('r0'), states('r1')])).toBe('too few checkpoints');
     expect(fault(4, digest, [states('r0'), states('r1'), states('r2', 8)])).toBe(
-      'checkpoints of something else',
+      'proof is for a different checkpoint',
     );
     expect(fault(4, digest, [states('r0'), states('r1'), states('r2', 4, other)])).toBe(
-      'checkpoints of something else',
+      'proof is for a different checkpoint',
     );
   });
 
-  it('by nothing at the beginning, where there is no state', () => {
+  it('accepts the initial checkpoint only with an empty digest and proof', () => {
     expect(fault(0, '', [])).toBeNull();
-    expect(fault(0, digest, [])).toBe('a proof of the beginning');
-    expect(fault(0, '', [states('r0', 0, '')])).toBe('a proof of the beginning');
+    expect(fault(0, digest, [])).toBe('initial checkpoint must have no digest or proof');
+    expect(fault(0, '', [states('r0', 0, '')])).toBe('initial checkpoint must have no digest or proof');
   });
 
-  it('with the equal statements of different replicas among all that were made, and no others', () => {
+  it('builds a proof only from matching statements of distinct replicas', () => {
     const made = [states('r0'), states('r0'), states('r1', 8), states('r2', 4, other), states('r3')];
     expect(provenAmong(2, made, 4)).toEqual({ sequence: 4, digest, proof: [states('r0'), states('r3')] });
     expect(provenAmong(3, made, 4)).toBeNull();
   });
 });
 
-describe('a view change tells (4.4)', () => {
+describe('validateViewChange (section 4.4)', () => {
   const at = (...sequences: readonly number[]) =>
     sequences.map((sequence) => certificate('r2', ['r0', 'r1'], { ...body, sequence }));
   const stable = { sequence: 4, digest, proof: ['r0', 'r1', 'r2'].map((id) => states(id)) };
 
-  it('what prepared between its watermarks, each place once, in their order', () => {
+  it('requires certificates to be between the watermarks, in order and without duplicates', () => {
     expect(viewChangeFault(group, viewChange('r1', 3, at(5, 7, 12), stable), bounds)).toBeNull();
     for (const sequences of [[4], [13], [5, 5], [6, 5]])
       expect(viewChangeFault(group, viewChange('r1', 3, at(...sequences), stable), bounds)).toBe(
-        'certificates out of the window',
+        'certificates are out of order or outside the window',
       );
   });
 
-  it('nothing where no replica says it', () => {
-    expect(viewChangeFault(group, viewChange('x', 3), bounds)).toBe('of no replica');
+  it('rejects a VIEW-CHANGE signed by a non-replica', () => {
+    expect(viewChangeFault(group, viewChange('x', 3), bounds)).toBe('signer is not a replica');
   });
 });

@@ -6,12 +6,12 @@ import type {
   StableCheckpoint,
 } from './messages.js';
 
-/** The replicas of a run, and how many of them prove what. */
+/** The replicas of a run, with the fault threshold and quorum size that follow from their number. */
 export type Group = {
   readonly replicas: readonly NodeId[];
-  /** f: so many may lie. */
+  /** The paper's f: the maximum number of Byzantine replicas tolerated. */
   readonly faults: number;
-  /** Any two of so many share an honest replica: 2f + 1 of 3f + 1. */
+  /** Quorum size: 2f + 1 of 3f + 1 replicas. Any two quorums share at least one correct replica. */
   readonly quorum: number;
 };
 
@@ -20,14 +20,15 @@ export function groupOf(replicas: readonly NodeId[]): Group {
   return { replicas, faults: liarsTolerated(length), quorum: byzantineQuorum(length) };
 }
 
-/** 4: the primary of view v is the replica v mod n. */
+/** Returns the primary of a view, which is replica `view mod n` (section 4). */
 export function primaryOf({ replicas }: Group, view: Reign): NodeId {
   return replicas[view % replicas.length] ?? '';
 }
 
 /**
- * Why these statements do not prove that a batch prepared in a view before `before`, or null. The host has checked that
- * each is its signer's; whose they are and what they say is checked here.
+ * Checks that the certificate proves that a batch prepared in a view earlier than `before`. Returns the
+ * reason if it is invalid, or null. The runtime has already verified the signatures, so this function checks
+ * only the signers and the contents.
  */
 export function preparedFault(
   group: Group,
@@ -35,22 +36,23 @@ export function preparedFault(
   before: Reign,
 ): string | null {
   const { view, sequence, digest } = prePrepare.body;
-  if (view >= before) return 'of a later view';
+  if (view >= before) return 'certificate is not from an earlier view';
   const primary = primaryOf(group, view);
-  if (prePrepare.signer !== primary) return 'pre-prepared by no primary';
+  if (prePrepare.signer !== primary) return 'pre-prepare is not signed by the primary';
   const backups = new Set<NodeId>();
   for (const { signer, body } of prepares) {
     const isSame = body.view === view && body.sequence === sequence && body.digest === digest;
-    if (!isSame) return 'prepares of something else';
-    if (signer === primary || !group.replicas.includes(signer)) return 'prepares of no backups';
+    if (!isSame) return 'prepare does not match the pre-prepare';
+    if (signer === primary || !group.replicas.includes(signer)) return 'prepare is not signed by a backup';
     backups.add(signer);
   }
   return backups.size >= group.quorum - 1 ? null : 'too few prepares';
 }
 
 /**
- * Why these statements do not prove a checkpoint, or null: a quorum proves that it is stable, f + 1 that an honest replica
- * has come to it (4.6.2, a weak certificate). Sequence 0 needs no proof.
+ * Checks that at least `needed` distinct replicas have signed this checkpoint. Returns the reason if the
+ * proof is invalid, or null. A quorum proves that the checkpoint is stable, and f + 1 replicas prove that a
+ * correct replica has reached it (a weak certificate, section 4.6.2). Sequence number 0 needs no proof.
  */
 export function checkpointFault(
   group: Group,
@@ -58,31 +60,34 @@ export function checkpointFault(
   interval: number,
   needed: number,
 ): string | null {
-  if (sequence === 0) return proof.length === 0 && digest === '' ? null : 'a proof of the beginning';
-  if (sequence % interval !== 0) return 'no checkpoint is due there';
+  if (sequence === 0) return proof.length === 0 && digest === '' ? null : 'initial checkpoint must have no digest or proof';
+  if (sequence % interval !== 0) return 'sequence number is not a multiple of the checkpoint interval';
   const signers = new Set<NodeId>();
   for (const { signer, body } of proof) {
-    if (body.sequence !== sequence || body.digest !== digest) return 'checkpoints of something else';
-    if (!group.replicas.includes(signer)) return 'checkpoints of no replicas';
+    if (body.sequence !== sequence || body.digest !== digest) return 'proof is for a different checkpoint';
+    if (!group.replicas.includes(signer)) return 'proof is signed by a non-replica';
     signers.add(signer);
   }
   return signers.size >= needed ? null : 'too few checkpoints';
 }
 
-/** Why a view change is none that a replica that keeps to the protocol makes, or null. */
+/**
+ * Checks that a VIEW-CHANGE could have come from a correct replica. Returns the reason if it is invalid, or
+ * null.
+ */
 export function viewChangeFault(
   group: Group,
   { signer, body }: SignedViewChange,
   { interval, window }: { readonly interval: number; readonly window: number },
 ): string | null {
   const { view, stable, prepared } = body;
-  if (!group.replicas.includes(signer)) return 'of no replica';
+  if (!group.replicas.includes(signer)) return 'signer is not a replica';
   const fault = checkpointFault(group, stable, interval, group.quorum);
   if (fault !== null) return fault;
   let last = stable.sequence;
   for (const certificate of prepared) {
     const { sequence } = certificate.prePrepare.body;
-    if (sequence <= last || sequence > stable.sequence + window) return 'certificates out of the window';
+    if (sequence <= last || sequence > stable.sequence + window) return 'certificates are out of order or outside the window';
     last = sequence;
     const why = preparedFault(group, certificate, view);
     if (why !== null) return why;
@@ -90,7 +95,10 @@ export function viewChangeFault(
   return null;
 }
 
-/** As many equal statements among these as are needed, of `sequence`; null where there are none. */
+/**
+ * Looks for `needed` CHECKPOINT statements from distinct replicas that agree on the digest at `sequence`.
+ * Returns them as a proof, or null if there are too few.
+ */
 export function provenAmong(
   needed: number,
   statements: readonly SignedCheckpoint[],

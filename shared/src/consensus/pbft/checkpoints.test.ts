@@ -9,8 +9,8 @@ const without =
   ({ from, to }: Flight): boolean =>
     from !== id && to !== id;
 
-describe('checkpoints (4.3)', () => {
-  it('become stable by a quorum, and all below is forgotten', () => {
+describe('checkpoints (section 4.3)', () => {
+  it('makes a checkpoint stable with a quorum of statements and discards the slots below it', () => {
     const group = new TestGroup();
     group.order(4, 'r0');
     expect(lows(group)).toEqual([4, 4, 4, 4]);
@@ -18,7 +18,7 @@ describe('checkpoints (4.3)', () => {
     expect(group.state('r2').stable.proof).toHaveLength(3);
   });
 
-  it('are stated once the snapshot is durable', () => {
+  it('broadcasts CHECKPOINT only after the snapshot is durable', () => {
     const group = new TestGroup();
     group.order(3, 'r0');
     group.ask('client', 'r0');
@@ -40,7 +40,7 @@ describe('checkpoints (4.3)', () => {
     expect(group.underWay('checkpoint').map(({ from }) => from)).toEqual(['r1', 'r1', 'r1']);
   });
 
-  it('hold a primary at the high watermark until one is stable', () => {
+  it('stops the primary at the high watermark until a checkpoint becomes stable', () => {
     const group = new TestGroup();
     const noCheckpoint = ({ message }: Flight): boolean => message.type !== 'checkpoint';
     group.order(12, 'r0', noCheckpoint);
@@ -51,7 +51,7 @@ describe('checkpoints (4.3)', () => {
     expect(lows(group)).toEqual([12, 12, 12, 12]);
   });
 
-  it('with another digest than the others state never become stable', () => {
+  it('does not count a CHECKPOINT with a different digest towards stability', () => {
     const group = new TestGroup();
     group.lie('r3');
     group.order(4, 'r0', without('r2'));
@@ -62,7 +62,7 @@ describe('checkpoints (4.3)', () => {
     expect([group.state('r0').stable.sequence, group.state('r2').executed]).toEqual([4, 4]);
   });
 
-  it('far ahead, of one liar, move nobody and cost little', () => {
+  it('stores only two of a Byzantine replica’s far-future checkpoints and does not advance the watermark', () => {
     const group = new TestGroup();
     group.lie('r3');
     for (let i = 1; i <= 200; i++) {
@@ -73,7 +73,7 @@ describe('checkpoints (4.3)', () => {
     expect(group.state('r1').stable.sequence).toBe(0);
   });
 
-  it('are where a restarted replica goes on, with what it had prepared since', () => {
+  it('resumes a restarted replica from its checkpoint and the batches it prepared since', () => {
     const group = new TestGroup();
     group.order(6, 'r0');
     group.crash('r2');
@@ -85,11 +85,11 @@ describe('checkpoints (4.3)', () => {
   });
 });
 
-it('a checkpoint that a view has begun at before the own snapshot was written is not stated any more', () => {
+it('does not broadcast CHECKPOINT if a NEW-VIEW made the checkpoint stable before the local snapshot was written', () => {
   const group = new TestGroup();
   group.order(3, 'r0');
   group.ask('client', 'r0');
-  // r3 alone is slow to write.
+  // Only r3 has a slow disk.
   for (let i = 0; i < 20; i++) {
     for (const id of ['r0', 'r1', 'r2']) group.flush(id);
     if (group.state('r3').executed < 4) group.flush('r3');
@@ -106,7 +106,7 @@ it('a checkpoint that a view has begun at before the own snapshot was written is
   expect(group.underWay('checkpoint')).toEqual([]);
 });
 
-describe('the word of others on checkpoints', () => {
+describe('CHECKPOINT statements from other replicas', () => {
   const digest = 'd'.repeat(64);
   const states = (signer: string, sequence: number, what = digest): SignedCheckpoint =>
     signed(signer, 'checkpoint', { sequence, digest: what });
@@ -115,7 +115,7 @@ describe('the word of others on checkpoints', () => {
   const known = (group: TestGroup, id = 'r3'): readonly number[] =>
     (group.state('r1').checkpoints[id] ?? []).map(({ body }) => body.sequence);
 
-  it('is kept as it came first, of each the newest that fit between the watermarks, in their order', () => {
+  it('keeps the first statement per sequence number, and only the newest that fit in the window', () => {
     const group = new TestGroup(4, { checkpointInterval: 4, window: 12 });
     for (const sequence of [12, 4, 8]) tell(group, states('r3', sequence));
     expect(known(group)).toEqual([4, 8, 12]);
@@ -127,13 +127,13 @@ describe('the word of others on checkpoints', () => {
     expect(known(group)).toEqual([8, 12, 16]);
   });
 
-  it('counts where a checkpoint is due, and of replicas', () => {
+  it('ignores statements from non-replicas and for sequence numbers that are not checkpoints', () => {
     const group = new TestGroup();
     tell(group, states('r3', 3), states('x', 4), states('r1', 4), states('r2', 8));
     expect(group.state('r1').checkpoints).toEqual({ r2: [states('r2', 8)] });
   });
 
-  it('is forgotten below what is stable', () => {
+  it('discards statements at or below the stable checkpoint', () => {
     const group = new TestGroup();
     tell(group, states('r3', 8));
     group.order(4, 'r0');
@@ -142,7 +142,7 @@ describe('the word of others on checkpoints', () => {
     expect(known(group, 'r2')).toEqual([]);
   });
 
-  it('is a quorum’s proof, of a place that this replica has yet to come to, the furthest', () => {
+  it('remembers the highest proven checkpoint that this replica has not reached', () => {
     const group = new TestGroup();
     const proofOf = (sequence: number): SignedCheckpoint[] =>
       ['r0', 'r2', 'r3'].map((signer) => states(signer, sequence));
@@ -153,7 +153,7 @@ describe('the word of others on checkpoints', () => {
     expect(group.state('r1').ahead?.sequence).toBe(12);
   });
 
-  it('proves nothing where one of them states something else, or says it twice', () => {
+  it('rejects a proof with a mismatched digest or a duplicate signer', () => {
     const group = new TestGroup();
     tell(group, states('r0', 4), states('r2', 4), states('r3', 4, 'e'.repeat(64)));
     expect(group.state('r1').ahead).toBeNull();
@@ -162,7 +162,7 @@ describe('the word of others on checkpoints', () => {
   });
 
   it.each([4, 8])(
-    'that differs from this replica’s own state is told, since more lie than the group bears (at %i)',
+    'reports divergence when a quorum’s digest differs from the local state (after %i requests)',
     (ordered) => {
       const group = new TestGroup();
       group.order(ordered, 'r0', ({ message }) => message.type !== 'checkpoint');
@@ -173,10 +173,10 @@ describe('the word of others on checkpoints', () => {
   );
 });
 
-describe('a replica that others are ahead of', () => {
+describe('a replica that lags behind a stable checkpoint', () => {
   const isNoCommit = ({ to, message }: Flight): boolean => to !== 'r3' || message.type !== 'commit';
 
-  it('goes on by the messages under way, and asks for the state after three ticks', () => {
+  it('waits three status ticks for messages in flight before it requests a state transfer', () => {
     const group = new TestGroup();
     group.order(4, 'r0', isNoCommit);
     expect(group.state('r3')).toMatchObject({ executed: 0, ahead: { sequence: 4 } });
@@ -189,7 +189,7 @@ describe('a replica that others are ahead of', () => {
     expect(group.state('r3')).toMatchObject({ ahead: null, slots: {}, nextSequence: 5 });
   });
 
-  it('waits for the state that it has asked for, whatever is stable by then', () => {
+  it('continues its state transfer when a later checkpoint becomes stable', () => {
     const group = new TestGroup();
     group.order(4, 'r0', isNoCommit);
     for (let i = 0; i < 3; i++) group.fire('r3', 'status');
@@ -203,7 +203,7 @@ describe('a replica that others are ahead of', () => {
     });
   });
 
-  it('has no use any more for what it was writing of places below', () => {
+  it('discards its pending votes for slots below the new low watermark', () => {
     const group = new TestGroup();
     group.order(3, 'r0', isNoCommit);
     group.ask('client', 'r0');
@@ -222,7 +222,7 @@ describe('a replica that others are ahead of', () => {
     expect(group.state('r3')).toMatchObject({ slots: {}, durability: { marks: [] } });
   });
 
-  it('asks for nothing once it has come there, and waits as long for the next', () => {
+  it('requests no state transfer if it reaches the checkpoint by itself, and resets its tick count', () => {
     const group = new TestGroup();
     const late: Flight[] = [];
     group.order(4, 'r0', (flight) => {
@@ -232,7 +232,7 @@ describe('a replica that others are ahead of', () => {
     for (let i = 0; i < 2; i++) group.fire('r3', 'status');
     for (const flight of late) group.deliver(flight);
     expect(group.state('r3').executed).toBe(4);
-    // Its own snapshot is not on its disk yet.
+    // The replica's own snapshot is not yet durable.
     for (let i = 0; i < 3; i++) group.fire('r3', 'status');
     expect(group.state('r3')).toMatchObject({ stable: { sequence: 0 }, aheadTicks: 0, fetch: null });
     group.flush('r3');
@@ -242,7 +242,7 @@ describe('a replica that others are ahead of', () => {
 });
 
 describe('watermarks', () => {
-  it('keep whatever a liar says of other sequence numbers out of memory', () => {
+  it('allocates no slots for a Byzantine primary’s messages above the high watermark', () => {
     const group = new TestGroup();
     group.lie('r0');
     for (let sequence = 9; sequence <= 400; sequence++) {

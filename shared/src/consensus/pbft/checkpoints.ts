@@ -6,14 +6,17 @@ import type { PbftState } from './state.js';
 import { broadcast, isReplica, recordValue, type Step, stableKey, statementOf } from './step.js';
 import { serveFetchers, startFetch } from './transfer.js';
 
-/** So many ticks of the status timer a replica waits to come to a checkpoint that others have before it asks for the state. */
+/**
+ * Number of status timer ticks for which a lagging replica tries to reach a stable checkpoint by itself
+ * before it starts a state transfer.
+ */
 const aheadTicksMax = 3;
 
-/** 4.3: the snapshot is durable, so the replica can vouch for it. */
+/** Broadcasts this replica's CHECKPOINT now that its snapshot is durable (section 4.3). */
 export function onSnapshotTaken(step: Step, snapshotDigest: string): void {
   const { state } = step;
   const { taking: meta } = state;
-  assert(meta !== null, 'a snapshot that was taken had been asked for');
+  assert(meta !== null, 'a snapshot was taken without being requested');
   state.taking = null;
   const digest = stateDigest(snapshotDigest, meta);
   state.snapshot = { meta, digest };
@@ -23,7 +26,10 @@ export function onSnapshotTaken(step: Step, snapshotDigest: string): void {
   tally(step, meta.sequence);
 }
 
-/** Keeps the own statement among the others'; null where it tells nothing new. */
+/**
+ * Creates this replica's CHECKPOINT statement and stores it with those of the other replicas. Returns null if
+ * it is not above the stable checkpoint.
+ */
 export function ownCheckpoint(state: PbftState, body: CheckpointBody): SignedCheckpoint | null {
   if (body.sequence <= state.stable.sequence) return null;
   const statement = statementOf(state, 'checkpoint', body);
@@ -31,7 +37,10 @@ export function ownCheckpoint(state: PbftState, body: CheckpointBody): SignedChe
   return statement;
 }
 
-/** 4.3: one statement, or a quorum of them that somebody passes on. */
+/**
+ * Handles a CHECKPOINT message, which carries either one statement or a forwarded quorum of statements
+ * (section 4.3).
+ */
 export function onCheckpoint(step: Step, { checkpoints }: CheckpointMessage): void {
   const { state } = step;
   const sequences = new Set<number>();
@@ -46,7 +55,11 @@ export function onCheckpoint(step: Step, { checkpoints }: CheckpointMessage): vo
   noteProof(step, checkpoints);
 }
 
-/** A quorum that somebody passes on proves itself: one of them may have stated something else to this replica before, and that is what is kept. */
+/**
+ * Accepts a forwarded quorum of statements as a proof on its own. Counting the stored statements is not
+ * enough, because a Byzantine signer may have sent this replica a different digest earlier, and only the
+ * first is stored.
+ */
 function noteProof(step: Step, checkpoints: readonly SignedCheckpoint[]): void {
   const { group, options } = step.state;
   const [first] = checkpoints;
@@ -56,7 +69,10 @@ function noteProof(step: Step, checkpoints: readonly SignedCheckpoint[]): void {
     noteStable(step, stable);
 }
 
-/** Of each replica the newest few: as many as there are between the watermarks. Answers false for one that is known. */
+/**
+ * Stores a CHECKPOINT statement, keeping for each replica only as many of the newest as fit between the
+ * watermarks. Returns false if the statement is a duplicate or too old to keep.
+ */
 function keepCheckpoint({ checkpoints, options }: PbftState, statement: SignedCheckpoint): boolean {
   const { signer, body } = statement;
   const own = checkpoints[signer] ?? [];
@@ -68,7 +84,10 @@ function keepCheckpoint({ checkpoints, options }: PbftState, statement: SignedCh
   return own.includes(statement);
 }
 
-/** Counts who states the same; it may be stable, and it may be enough to prove the state to who asks for it. */
+/**
+ * Counts the matching CHECKPOINT statements for `sequence`. A quorum makes the checkpoint stable, and f + 1
+ * allow pending state transfer requests to be served.
+ */
 export function tally(step: Step, sequence: number): void {
   const { state } = step;
   const stable = provenAmong(state.group.quorum, Object.values(state.checkpoints).flat(), sequence);
@@ -76,12 +95,15 @@ export function tally(step: Step, sequence: number): void {
   serveFetchers(step);
 }
 
-/** A quorum vouches for this checkpoint, as its proof shows. It is stable here once this replica has come to it, too. */
+/**
+ * Handles a checkpoint that a quorum has signed. It becomes stable locally once this replica has reached it
+ * too.
+ */
 export function noteStable(step: Step, stable: StableCheckpoint): void {
   const { state } = step;
   if (stable.sequence <= state.stable.sequence) return;
   const own = state.checkpoints[state.self]?.find(({ body }) => body.sequence === stable.sequence);
-  // Its own state went through there, though what it said of it has been forgotten.
+  // This replica has already passed the checkpoint, but has discarded its own statement for it.
   if (own === undefined && (state.snapshot?.meta.sequence ?? 0) > stable.sequence)
     return makeStable(step, stable);
   if (own === undefined) {
@@ -89,14 +111,18 @@ export function noteStable(step: Step, stable: StableCheckpoint): void {
     return;
   }
   if (own.body.digest === stable.digest) return makeStable(step, stable);
-  // Only more liars than the group bears, or a fault of this node's own, can bring this about.
+  // The digests can differ only with more than f Byzantine replicas, or after a local fault.
   note(step, 'state-diverged', { sequence: stable.sequence });
 }
 
-/** 4.3: the low watermark rises, and all that lies below is forgotten. Without the state there it has to be fetched. */
+/**
+ * Advances the low watermark to this checkpoint and discards everything below it (section 4.3). Starts a
+ * state transfer if this replica has not reached the checkpoint.
+ */
 export function makeStable(step: Step, stable: StableCheckpoint): void {
   const { state } = step;
-  // A quorum of different replicas and no more: the own view changes carry it, and hold so many signatures at most.
+  // Trim the proof to exactly one quorum of distinct replicas, because VIEW-CHANGE messages carry it and have
+  // a limit on signatures.
   state.stable = provenAmong(state.group.quorum, stable.proof, stable.sequence) ?? stable;
   recordValue(step, stableKey, state.stable);
   for (const sequence of Object.keys(state.slots)) {
@@ -113,7 +139,10 @@ export function makeStable(step: Step, stable: StableCheckpoint): void {
   if (state.handed < stable.sequence) startFetch(step);
 }
 
-/** Others are ahead, and what would bring this replica there by itself may have been forgotten there. */
+/**
+ * Counts the status ticks for which this replica lags behind a stable checkpoint, and eventually starts a
+ * state transfer. The other replicas may have discarded the messages that it would need to catch up.
+ */
 export function onAheadTick(step: Step): void {
   const { state } = step;
   const { ahead } = state;

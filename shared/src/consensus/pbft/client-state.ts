@@ -4,43 +4,61 @@ import { type Group, groupOf } from './certificates.js';
 import type { PbftMessage, Request } from './messages.js';
 import type { PbftOptions } from './options.js';
 
-/** What a local user asked for, or the client itself: to open a session, or to renew it. */
+/**
+ * An operation that awaits its result. It comes from the local user, or from the client itself when it opens
+ * or renews a session.
+ */
 export type Asked = {
-  /** Rises with each. */
+  /** Increases with each operation. */
   readonly id: number;
   readonly request: RequestId | null;
   readonly mode: 'write' | 'read' | 'openSession';
   readonly operation: Uint8Array;
   deadlineAt: number;
-  /** Within the session; 0 before it has been sent, -1 for a read that is to be ordered all the same. */
+  /**
+   * Sequence number within the session. It is 0 until the operation is sent, and -1 for an unsent read that
+   * must be ordered like a write.
+   */
   sequence: number;
 };
 
-/** A replica's answer: `tentativeIn` is the view in which it has prepared and not committed, null for what is final. */
+/**
+ * One replica's reply to an operation. `tentativeIn` is the view in which the replica executed it tentatively
+ * (prepared but not committed), or null if the result is final.
+ */
 export type Vote = { readonly result: Uint8Array; readonly tentativeIn: Reign | null };
 
-/** One signed request on its way, with the votes for each of its results. It goes again as it is until all are answered. */
+/**
+ * A request that has been sent, with the replies received for each of its operations. It is retransmitted
+ * unchanged until all operations have a result.
+ */
 export type Sent = {
   readonly number: number;
-  /** Null for a read of the stores, which nobody orders. */
+  /** The signed request, or null for a read-only request, which is not ordered. */
   readonly request: Request | null;
   readonly read: Uint8Array | null;
-  /** By their places in the request; null once answered, or given up. */
+  /**
+   * The operations, by position in the request. An element becomes null once it has a result or has timed
+   * out.
+   */
   readonly asked: (Asked | null)[];
-  /** For each place what each replica has answered last. */
+  /** For each operation, the latest reply from each replica. */
   readonly votes: { [replica: NodeId]: Vote }[];
   resendAt: number;
   attempts: number;
-  /** After so many attempts its number may be given up for a new one. */
+  /** Number of attempts after which the request may be reissued under a new request number. */
   renewableFrom: number;
 };
 
-/** Plain data. */
+/** The state of a PBFT client, as plain serializable data. */
 export type ClientState = {
   readonly self: NodeId;
   readonly options: PbftOptions;
   readonly group: Group;
-  /** Counts this client's lives, durably: no request or session of an earlier one is ever taken for one of this. */
+  /**
+   * Persisted counter that increases on every restart, so that requests and sessions from before a restart
+   * are never mistaken for current ones.
+   */
   incarnation: number;
   nextNumber: number;
   nextRead: number;
@@ -49,14 +67,17 @@ export type ClientState = {
   isOpening: boolean;
   nextSequence: number;
   ownership: Ownership;
-  /** The newest view that each replica has answered in: the primary is asked first. */
+  /**
+   * The highest view that each replica has reported in a reply. The client uses these views to find the
+   * primary.
+   */
   readonly views: { [replica: NodeId]: Reign };
-  /** Nodes that this one has a link to. */
+  /** The peers that this node is currently connected to. */
   readonly linked: NodeId[];
-  /** Not sent yet, by rising id. */
+  /** Operations that have not been sent yet, in order of increasing id. */
   readonly waiting: Asked[];
   readonly sent: Sent[];
-  /** When the retry timer is due; null when it is not set. */
+  /** The time at which the retry timer fires, or null if it is not set. */
   wakeAt: number | null;
 };
 

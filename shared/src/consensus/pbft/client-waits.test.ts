@@ -17,15 +17,15 @@ const peerDown = (client: Client, peer: string): readonly string[] =>
 const peerUp = (client: Client, peer: string): unknown =>
   client.step({ type: 'peerUp', now: client.nowMs, peer });
 
-describe('a client that hears nothing', () => {
-  it('asks again by itself, twice as long after each time, up to a bound', () => {
+describe('a client that receives no replies', () => {
+  it('retransmits with exponential backoff up to the maximum delay', () => {
     const client = ready({ retryMinMs: 100, retryMaxMs: 300 });
     client.propose();
     const sent = Array.from({ length: 12 }, () => requestsIn(client.pass(100)).length);
     expect(sent).toEqual([4, 0, 4, 0, 0, 4, 0, 0, 4, 0, 0, 4]);
   });
 
-  it('gives up each command in its own time, whether it was sent or not', () => {
+  it('times out each command at its own deadline, whether or not it was sent', () => {
     const client = ready({ requestTimeoutMs: 5_000 });
     client.propose();
     client.pass(1_000);
@@ -33,14 +33,14 @@ describe('a client that hears nothing', () => {
     expect(answers(client.pass(3_999))).toEqual([]);
     const effects = client.pass(1);
     expect(answers(effects)).toEqual([[2, 'timeout']]);
-    // The other one has its turn.
+    // The second command is sent now.
     expect(sequencesIn(requestsIn(effects)[0]?.request)).toEqual([[1, 3, 3]]);
     expect(answers(client.pass(999))).toEqual([]);
     expect(answers(client.pass(1))).toEqual([[3, 'timeout']]);
     expect(client.pass(60_000)).toEqual([]);
   });
 
-  it('gives up a command that waits behind another one', () => {
+  it('times out a command that is queued behind another', () => {
     const client = ready({ requestTimeoutMs: 5_000 });
     client.propose();
     client.propose();
@@ -51,7 +51,7 @@ describe('a client that hears nothing', () => {
     ]);
   });
 
-  it('gives up its session’s opening with the last command that waits for it, and opens another for the next', () => {
+  it('abandons opening a session when the last waiting command times out, and opens a new one for the next command', () => {
     const client = new Client({ requestTimeoutMs: 5_000 });
     const [first] = requestsIn(client.propose());
     expect(answers(client.pass(5_000))).toEqual([[1, 'timeout']]);
@@ -63,7 +63,7 @@ describe('a client that hears nothing', () => {
   });
 });
 
-it('a client keeps to the opening of its session as long as commands wait for it, each of which has its own time', () => {
+it('keeps trying to open a session while any waiting command has not timed out', () => {
   const client = new Client({ requestTimeoutMs: 5_000 });
   client.propose();
   client.pass(4_000);
@@ -74,8 +74,8 @@ it('a client keeps to the opening of its session as long as commands wait for it
   expect(answers(client.pass(1))).toEqual([[2, 'timeout']]);
 });
 
-describe('a client’s links', () => {
-  it('are asked over at once when that to the primary ends, and a request goes there alone once there is one again', () => {
+describe('client connections', () => {
+  it('sends to all replicas while the link to the primary is down, and only to the primary once it is back', () => {
     const client = ready();
     client.propose();
     expect(peerDown(client, 'r2')).toEqual([]);
@@ -90,27 +90,30 @@ describe('a client’s links', () => {
     expect(requestsIn(client.propose()).map(({ to }) => to)).toEqual(voters);
   });
 
-  it('are left alone by the end of one that there was not', () => {
+  it('ignores a repeated disconnect from the same peer', () => {
     const client = ready();
     for (let i = 0; i < 2; i++) peerDown(client, 'r2');
     for (const from of ['r0', 'r1']) client.hear(from, life + 2, answered(0), { view: 3 });
     expect(requestsIn(client.propose()).map(({ to }) => to)).toEqual(['r3']);
   });
 
-  it('are none to itself: a client beside the primary asks that one', () => {
+  it('treats a primary on the client’s own node as reachable', () => {
     const client = new Client({}, { self: 'r0' });
     expect(requestsIn(client.propose()).map(({ to }) => to)).toEqual(['r0']);
   });
 
-  it('make no read of the stores go again, which every store has been asked for', () => {
+  it('does not retransmit a read-only request when the link to the primary goes down', () => {
     const client = ready({ readOnlyOptimisation: true });
     client.read();
     expect(client.step({ type: 'peerDown', now: client.nowMs, peer: 'r0' })).toEqual([]);
   });
 });
 
-describe('a request', () => {
-  /** All that waited behind a first one. */
+describe('client requests', () => {
+  /**
+   * Answers each request in turn, and returns the operation sizes (in KiB) of the requests that follow the
+   * first.
+   */
   const following = (client: Client): readonly (readonly unknown[])[] => {
     const sizes: number[][] = [];
     for (let number = life + 3; number < life + 10; number++) {
@@ -120,27 +123,27 @@ describe('a request', () => {
       if (request === undefined) break;
       const { operations } = request.body;
       sizes.push(operations.map(({ length }) => Math.floor(length / 1_024)));
-      // All but the first of its commands.
+      // Answer the remaining commands of the request.
       for (let at = 1; at < operations.length; at++)
         for (const from of ['r0', 'r1']) client.hear(from, number + 1, answered(1), { at });
     }
     return sizes;
   };
 
-  it('carries 256 commands', () => {
+  it('puts at most 256 commands into a request', () => {
     const client = ready();
     for (let i = 0; i < 300; i++) client.propose();
     expect(following(client).map(({ length }) => length)).toEqual([256, 43]);
   });
 
-  it('carries 128 KB, or a single larger command', () => {
+  it('puts at most 128 KB into a request, unless a single command is larger', () => {
     const client = ready({ commandBytesMax: 256 * 1024 });
     client.propose();
     for (const size of [64, 64, 1, 200, 1]) client.propose(new Uint8Array(size * 1024));
     expect(following(client)).toEqual([[64, 64], [1], [200], [1]]);
   });
 
-  it('is answered in parts, each command by its place, and stays on its way until all are', () => {
+  it('accepts partial replies and keeps a request in flight until every command has a result', () => {
     const client = ready();
     for (let i = 0; i < 3; i++) client.propose();
     for (const from of ['r0', 'r1']) client.hear(from, life + 3, answered(1));
@@ -154,7 +157,7 @@ describe('a request', () => {
     expect(client.state.sent).toEqual([]);
   });
 
-  it('whose command no store understands is refused, and one that liars alone answer so', () => {
+  it('fails a command with bad-command when the agreed result is a rejection or cannot be decoded', () => {
     const client = ready();
     for (const [number, answer] of [
       [life + 3, encodeAnswer({ kind: 'bad-command', why: 'so' })],
@@ -167,8 +170,8 @@ describe('a request', () => {
   });
 });
 
-describe('a session', () => {
-  it('that was not opened is asked for anew', () => {
+describe('client sessions', () => {
+  it('tries again to open a session if the result is not a session', () => {
     const client = new Client();
     client.propose();
     client.hear('r0', life + 1, answered(1));
@@ -179,7 +182,7 @@ describe('a session', () => {
     expect(sequencesIn(requestsIn(client.hear('r1', life + 2, opened))[0]?.request)).toEqual([[1, 1, 1]]);
   });
 
-  it('that has expired is followed by another once a command needs it, which counts from 1 again', () => {
+  it('opens a new session for the next command after an expiry, and restarts sequence numbers at 1', () => {
     const client = ready();
     client.propose();
     const expired = encodeAnswer({ kind: 'session-expired' });
@@ -192,7 +195,7 @@ describe('a session', () => {
   });
 });
 
-describe('a read of the stores', () => {
+describe('read-only requests', () => {
   const reader = (): Client => ready({ readOnlyOptimisation: true, retryMinMs: 100 });
   const readsIn = (effects: ReturnType<Client['read']>): readonly number[] =>
     effects.flatMap((effect) =>
@@ -201,7 +204,7 @@ describe('a read of the stores', () => {
         : [],
     );
 
-  it('takes no session, and no turn behind a command', () => {
+  it('sends a read-only request without opening a session or waiting for earlier commands', () => {
     const client = new Client({ readOnlyOptimisation: true });
     expect(readsIn(client.read())).toEqual([life + 1]);
     expect(client.state).toMatchObject({ waiting: [], isOpening: false });
@@ -209,12 +212,12 @@ describe('a read of the stores', () => {
     expect(readsIn(client.read())).toEqual([life + 2]);
   });
 
-  it('is one of 64 on their way', () => {
+  it('keeps at most 64 read-only requests in flight', () => {
     const client = reader();
     client.propose();
     const numbers = Array.from({ length: 66 }, () => readsIn(client.read())).flat();
     expect(numbers).toHaveLength(64);
-    // The others wait for their turn: none of them is ordered yet.
+    // The remaining reads stay queued, and none of them is ordered yet.
     for (const from of ['r0', 'r1']) client.hear(from, life + 3, answered(1));
     expect(requestsIn(client.hear('r2', life + 3, answered(1)))).toEqual([]);
     client.hearRead('r0', life + 5, answered(1));
@@ -222,13 +225,13 @@ describe('a read of the stores', () => {
     expect(readsIn(client.hearRead('r2', life + 5, answered(1)))).toEqual([life + 65]);
   });
 
-  it('keeps no command’s answer from being forgotten', () => {
+  it('does not let a pending read-only request delay the discarding of cached results', () => {
     const client = reader();
     client.read();
     expect(sequencesIn(requestsIn(client.propose())[0]?.request)).toEqual([[1, 2, 2]]);
   });
 
-  it('is not answered by what was said of a command of the same number', () => {
+  it('does not confuse replies to a command with replies to a read that has the same number', () => {
     const client = reader();
     for (let i = 0; i < 3; i++) client.read();
     client.propose();
@@ -240,7 +243,7 @@ describe('a read of the stores', () => {
     ]);
   });
 
-  it('that has to be ordered opens the session that it needs', () => {
+  it('opens a session when a read-only request has to be ordered', () => {
     const client = new Client({ readOnlyOptimisation: true, retryMinMs: 100 });
     client.read();
     expect(sequencesIn(requestsIn(client.pass(100))[0]?.request)).toEqual(['openSession']);
@@ -250,15 +253,15 @@ describe('a read of the stores', () => {
     expect(sequencesIn(requestsIn(effects)[0]?.request)).toEqual([[1, 1, 1]]);
   });
 
-  it('goes with the commands where it is not asked of the stores', () => {
+  it('orders reads like commands when the read-only optimisation is off', () => {
     const client = ready();
     expect(sequencesIn(requestsIn(client.read())[0]?.request)).toEqual([[1, 2, 2]]);
     expect(sequencesIn(requestsIn(new Client().read())[0]?.request)).toEqual(['openSession']);
   });
 });
 
-describe('a request of a new number, where too few have answered the old one', () => {
-  it('is made once f + 1 have answered all that is left of that one', () => {
+describe('reissuing a request that has too few replies', () => {
+  it('reissues a request only once f + 1 replicas have answered all its remaining commands', () => {
     const client = ready({ readOnlyOptimisation: true, retryMinMs: 100, retryMaxMs: 100 });
     for (let i = 0; i < 3; i++) client.propose();
     for (const from of ['r0', 'r1', 'r2']) client.hear(from, life + 3, answered(1));
@@ -271,7 +274,7 @@ describe('a request of a new number, where too few have answered the old one', (
 
   const seven = ['r0', 'r1', 'r2', 'r3', 'r4', 'r5', 'r6'];
 
-  it('holds what is left of it, with the final answers that were given, and comes again in its time', () => {
+  it('reissues only the unanswered commands, keeps their final replies, and reissues again after three more attempts', () => {
     const client = new Client(
       { readOnlyOptimisation: true, retryMinMs: 100, retryMaxMs: 100 },
       { voters: seven },

@@ -12,8 +12,8 @@ import {
   voters,
 } from './testing/index.js';
 
-describe('the client (4.1)', () => {
-  it('opens a session first, and says nothing before this life’s number is durable', () => {
+describe('PBFT client (section 4.1)', () => {
+  it('opens a session first, and sends nothing until its incarnation number is durable', () => {
     const client = new Client();
     const sends = client.propose().filter((effect) => effect.type === 'send');
     expect(sends).toMatchObject([
@@ -28,7 +28,7 @@ describe('the client (4.1)', () => {
     expect(sequencesIn(requestsIn(client.hear('r1', life + 1, opened))[0]?.request)).toEqual([[1, 1, 1]]);
   });
 
-  it('opens one, too, where it is asked for nothing else', () => {
+  it('opens a session when given an empty operation', () => {
     const client = new Client();
     const effects = client.propose(new Uint8Array());
     expect(sequencesIn(requestsIn(effects)[0]?.request)).toEqual(['openSession']);
@@ -39,7 +39,7 @@ describe('the client (4.1)', () => {
     expect(sequencesIn(requestsIn(client.propose())[0]?.request)).toEqual([[1, 1, 1]]);
   });
 
-  it('keeps to the opening of its session while commands wait for it, though its answer takes longer than a command has', () => {
+  it('keeps opening a session for a later command after the first command times out', () => {
     const client = new Client({ requestTimeoutMs: 5_000 });
     client.propose();
     client.later(4_000);
@@ -49,14 +49,14 @@ describe('the client (4.1)', () => {
     expect(sequencesIn(requestsIn(client.hear('r1', life + 1, opened))[0]?.request)).toEqual([[1, 1, 1]]);
   });
 
-  it('numbers its requests anew in each life, so that no late answer is taken for one of this', () => {
+  it('uses a new range of request numbers in each incarnation', () => {
     const client = new Client({}, { incarnation: 6 });
     const ops = [{ kind: 'set', key: 'incarnation', value: 7 }];
     expect(client.begun).toEqual([{ type: 'persist', write: 1, ops }]);
     expect(requestsIn(client.propose())[0]?.request.body.number).toBe(7 * life + 1);
   });
 
-  it('believes f + 1 equal answers of replicas, and none that one of them alone repeats', () => {
+  it('accepts f + 1 matching replies from distinct replicas, and does not count repeats', () => {
     const client = ready();
     client.propose();
     for (let i = 0; i < 5; i++) expect(answers(client.hear('r3', life + 3, answered(9)))).toEqual([]);
@@ -66,7 +66,7 @@ describe('the client (4.1)', () => {
     expect(answers(client.hear('r1', life + 3, answered(7)))).toEqual([]);
   });
 
-  it('believes tentative answers once a quorum gives them', () => {
+  it('accepts tentative replies only from a quorum', () => {
     const client = ready();
     client.propose();
     expect(answers(client.hear('r0', life + 3, answered(7), { tentative: true }))).toEqual([]);
@@ -74,7 +74,7 @@ describe('the client (4.1)', () => {
     expect(answers(client.hear('r2', life + 3, answered(7)))).toEqual([[2, [7]]]);
   });
 
-  it('counts tentative answers of one view: only there a batch has prepared at a quorum', () => {
+  it('counts tentative replies together only if they come from the same view', () => {
     const client = ready();
     client.propose();
     client.hear('r0', life + 3, answered(7), { tentative: true, view: 0 });
@@ -85,7 +85,7 @@ describe('the client (4.1)', () => {
     ]);
   });
 
-  it('asks all replicas the very same again when no answer comes, less and less often', () => {
+  it('retransmits the same request to all replicas with increasing delays', () => {
     const client = ready({ retryMinMs: 100, retryMaxMs: 300 });
     const [first] = requestsIn(client.propose());
     expect(first?.to).toBe('r0');
@@ -96,7 +96,7 @@ describe('the client (4.1)', () => {
     expect(requestsIn(client.later(50))).toHaveLength(4);
   });
 
-  it('turns to the primary of the view that f + 1 have reached, whatever one says', () => {
+  it('switches to a new primary only when f + 1 replicas report its view', () => {
     const client = ready();
     client.hear('r3', life + 99, answered(0), { view: 7 });
     expect(requestsIn(client.propose())[0]?.to).toBe('r0');
@@ -105,7 +105,7 @@ describe('the client (4.1)', () => {
     expect(requestsIn(client.propose())[0]?.to).toBe('r2');
   });
 
-  it('asks all at once where its link to the primary is gone', () => {
+  it('sends to all replicas immediately when the link to the primary goes down', () => {
     const client = ready();
     client.propose();
     expect(
@@ -115,13 +115,14 @@ describe('the client (4.1)', () => {
     expect(requestsIn(client.propose()).map(({ to }) => to)).toEqual(voters);
   });
 
-  it('has one request on its way, and what comes meanwhile goes together, under one signature', () => {
+  it('keeps one request in flight and combines later commands into one signed request', () => {
     const client = ready();
     expect(requestsIn(client.propose())).toHaveLength(1);
     for (let i = 0; i < 3; i++) expect(requestsIn(client.propose())).toEqual([]);
     client.hear('r0', life + 3, answered(1));
     const [next, ...more] = requestsIn(client.hear('r1', life + 3, answered(1)));
-    // Each says which answers are still waited for, so that the store may forget the others.
+    // Each command carries the first unanswered sequence number, so that the store can discard earlier
+    // results.
     expect(sequencesIn(next?.request)).toEqual([
       [1, 3, 3],
       [1, 4, 3],
@@ -130,14 +131,14 @@ describe('the client (4.1)', () => {
     expect(more).toEqual([]);
   });
 
-  it('gives up after its deadline, with a `timeout`, since it may still be carried out', () => {
+  it('fails a command with `timeout` after its deadline', () => {
     const client = ready({ requestTimeoutMs: 5_000 });
     client.propose();
     expect(answers(client.later(5_000))).toEqual([[2, 'timeout']]);
     expect(client.state.sent).toEqual([]);
   });
 
-  it('refuses what its session’s end leaves unknown, and opens another', () => {
+  it('fails the commands already sent when the session expires, and opens a new session', () => {
     const client = ready();
     for (let i = 0; i < 3; i++) client.propose();
     for (const from of ['r0', 'r1']) client.hear(from, life + 3, answered(1));
@@ -145,7 +146,7 @@ describe('the client (4.1)', () => {
     const expired = encodeAnswer({ kind: 'session-expired' });
     client.hear('r0', life + 4, expired);
     const effects = client.hear('r1', life + 4, expired);
-    // The fifth was never sent: it goes into the new session.
+    // The fifth command was never sent, so it moves to the new session.
     expect(answers(effects)).toEqual([
       [3, 'session-expired'],
       [4, 'session-expired'],
@@ -173,7 +174,7 @@ describe('the client (4.1)', () => {
     ]);
   });
 
-  it('refuses more than its bounds', () => {
+  it('rejects oversized commands, commands beyond its queue limit, and control actions', () => {
     const client = new Client({ clientRequestsMax: 2, commandBytesMax: 1_024 });
     expect(
       answers(client.step({ type: 'propose', now: 1_000, request: 9, operation: new Uint8Array(1_025) })),
@@ -194,10 +195,10 @@ describe('the client (4.1)', () => {
   });
 });
 
-describe('reads of the stores (5.1.3)', () => {
+describe('read-only optimisation (section 5.1.3)', () => {
   const reader = (): Client => ready({ readOnlyOptimisation: true, retryMinMs: 100 });
 
-  it('go to all replicas, and take a quorum of equal answers', () => {
+  it('sends a read to all replicas and waits for a quorum of matching replies', () => {
     const client = reader();
     const sends = client
       .read()
@@ -209,7 +210,7 @@ describe('reads of the stores (5.1.3)', () => {
     expect(answers(client.hearRead('r3', life + 1, answered(5)))).toEqual([[2, [...answered(5)]]]);
   });
 
-  it('go on where a session has expired meanwhile', () => {
+  it('completes a read-only request even if the session expires meanwhile', () => {
     const client = reader();
     client.propose();
     client.read();
@@ -220,14 +221,14 @@ describe('reads of the stores (5.1.3)', () => {
     expect(answers(client.hearRead('r2', life + 1, answered(5)))).toEqual([[3, [...answered(5)]]]);
   });
 
-  it('are ordered like writes where the stores do not agree', () => {
+  it('orders a read like a write when it gets no quorum of matching replies in time', () => {
     const client = reader();
     client.read();
     const [ordered] = requestsIn(client.later(100));
     expect(sequencesIn(ordered?.request)).toEqual([[1, 2, 2]]);
   });
 
-  it('make writes wait for a quorum, too: f + 1 may be all that have carried one out', () => {
+  it('requires a quorum of replies for writes as well', () => {
     const client = reader();
     client.propose();
     client.hear('r0', life + 3, answered(7));
@@ -235,7 +236,7 @@ describe('reads of the stores (5.1.3)', () => {
     expect(answers(client.hear('r2', life + 3, answered(7)))).toEqual([[2, [7]]]);
   });
 
-  it('make a write that only f + 1 answer a new request, whose answers count with theirs: who is missing may have left the view', () => {
+  it('reissues a write that only f + 1 replicas answered, and counts old and new replies together', () => {
     const client = reader();
     client.propose();
     client.hear('r0', life + 3, answered(7));
@@ -251,7 +252,7 @@ describe('reads of the stores (5.1.3)', () => {
     expect(client.state.sent).toEqual([]);
   });
 
-  it('leave a write its number while fewer than f + 1 answer, who would not wait for a new one any more than they do', () => {
+  it('does not reissue a write while fewer than f + 1 replies match', () => {
     const client = reader();
     client.propose();
     client.hear('r0', life + 3, answered(7));

@@ -42,14 +42,20 @@ import { agreedOn, viewOf } from './votes.js';
 
 const retryTimer = 'retry';
 const incarnationKey = 'incarnation';
-/** Room for each life's request numbers, within the whole numbers that are exact. */
+/**
+ * Size of the range of request numbers reserved for each incarnation. It is small enough that all request
+ * numbers are safe integers.
+ */
 const requestsPerLife = 2 ** 32;
-/** All replicas have been asked twice, and had the time to answer. */
+/**
+ * Attempts before a request may be reissued. By then the request has been sent to all replicas twice, and
+ * they have had time to reply.
+ */
 const attemptsBeforeRenewal = 3;
 
 /**
- * Signs what its users ask, gives it to the primary, and to all where that does not help, and believes what enough
- * replicas say alike. Runs on every tab of the run.
+ * The PBFT client, which runs on every node of the run. It signs each request and sends it to the primary,
+ * retransmits to all replicas after a timeout, and accepts a result once enough replicas agree on it.
  */
 export const pbftClient: Process<ClientState, PbftMessage, PbftOptions> = {
   create: ({ self, voters, options }) => createClient(self, voters, options),
@@ -69,7 +75,7 @@ function step(state: ClientState, event: ProcessEvent<PbftMessage>): Effect<Pbft
     case 'read':
       add(step, event.request, 'read', event.operation);
       break;
-    // Neither voters nor the primary change on request.
+    // PBFT supports neither membership changes nor leadership transfer.
     case 'control':
       refuse(step, event.request, 'unsupported');
       break;
@@ -111,17 +117,18 @@ function add(step: ClientStep, request: RequestId, mode: 'write' | 'read', opera
     (asked) => asked.request !== null && isClaim(asked.operation) === isClaim(operation),
   );
   if (open.length >= options.clientRequestsMax) return refuse(step, request, 'busy');
-  // Nothing was asked for but a session.
+  // An empty operation only asks the client to open a session.
   if (operation.length === 0) {
     if (state.session === null && !state.isOpening) openSession(step);
     step.effects.push({ type: 'reply', request, result: operation });
     return;
   }
   noteProposed(step, operation);
-  // Stores that are read as they are tell no session its news.
+  // A read-only request carries no watch events, so a client with ephemeral entries or watches has its reads
+  // ordered.
   const isOrdered = mode === 'read' && state.ownership.sessionMs > 0;
   enqueue(step, request, mode, operation, isOrdered ? toBeOrdered : 0);
-  // A read of the stores takes no session; one that is ordered is a command like any other.
+  // A read-only request needs no session, but an ordered read needs one like any other command.
   const needsSession = mode === 'write' || isOrdered || !options.readOnlyOptimisation;
   if (needsSession && state.session === null && !state.isOpening) openSession(step);
 }
@@ -145,11 +152,15 @@ function enqueue(
   wake(step, deadlineAt);
 }
 
-/** Who owns something says that it is still there, and hears of its watches by that. */
+/**
+ * Renews the session when it is due, if the client has ephemeral entries or watches. The reply also carries
+ * pending watch events.
+ */
 function renewIfDue(step: ClientStep): void {
   const { ownership, session, options } = step.state;
   if (ownership.sessionMs === 0 || session === null) return;
-  // One replica that speaks of news without end must not have all write renewals without end.
+  // Rate-limit early renewals, so that a Byzantine replica cannot cause endless writes by repeatedly
+  // announcing watch events.
   const nudgedAt = ownership.isNudged ? ownership.askedAt + options.retryMinMs : Number.POSITIVE_INFINITY;
   const dueAt = Math.min(ownership.renewAt, nudgedAt);
   if (dueAt > step.now) return wake(step, dueAt);
@@ -165,7 +176,10 @@ function isRenewal({ request, mode }: Asked): boolean {
   return request === null && mode === 'write';
 }
 
-/** One ordered command; commands wait for its answer. Its nonce is of this life alone. */
+/**
+ * Queues the command that opens a session. Other commands wait for its result. The nonce is unique to this
+ * incarnation.
+ */
 function openSession(step: ClientStep): void {
   const { state } = step;
   state.isOpening = true;
@@ -177,17 +191,21 @@ function refuse(step: ClientStep, request: RequestId, error: RequestError): void
   step.effects.push({ type: 'refuse', request, error });
 }
 
-/** Sends what has not been sent yet, as far as there is room. */
+/** Sends queued operations, as far as the limits on requests in flight allow. */
 function sendWaiting(step: ClientStep): void {
   const { state } = step;
   if (state.options.readOnlyOptimisation) sendReads(step);
-  // 4.1: a client waits for one request before it sends the next. What comes meanwhile goes together, for the price of one.
+  // Section 4.1: a client has one outstanding request at a time. Operations that arrive meanwhile are
+  // combined into the next request.
   if (state.sent.some(({ request }) => request !== null)) return;
   const asked = takeNext(state);
   if (asked.length > 0) sendRequest(step, asked);
 }
 
-/** As many of the waiting as one request carries; what needs a session waits for it. */
+/**
+ * Removes and returns as many queued operations as fit into one request. Operations that need a session stay
+ * queued until one is open.
+ */
 function takeNext(state: ClientState): Asked[] {
   const { waiting, session, options } = state;
   const taken: Asked[] = [];
@@ -220,7 +238,7 @@ function sendRequest(step: ClientStep, asked: readonly Asked[]): void {
   transmit(step, sent, isReachable ? [primary] : state.group.replicas);
 }
 
-/** Makes a request of these operations, which nobody has been told yet. */
+/** Builds a request from these operations and records it as in flight. The caller transmits it. */
 function requested(state: ClientState, asked: readonly Asked[]): Sent {
   const first = firstUnanswered(state, asked);
   const operations = asked.map((each) => bodyOf(state, each, first));
@@ -258,14 +276,17 @@ function bodyOf(
   return encodeEnvelope({ client, session, sequence, firstUnanswered: first, heard, operation });
 }
 
-/** Answers before it may be forgotten: nobody waits for them any more. */
+/**
+ * Returns the lowest session sequence number that still awaits a result. The store may discard the cached
+ * results below it.
+ */
 function firstUnanswered({ sent, nextSequence }: ClientState, asked: readonly Asked[]): number {
   const open = sent.flatMap((each) => each.asked).filter((each) => each !== null);
   const sequences = [...open, ...asked].map(({ sequence }) => sequence).filter((sequence) => sequence > 0);
   return Math.min(nextSequence, ...sequences);
 }
 
-/** 5.1.3: reads go to all stores at once. */
+/** Sends queued read-only requests to all replicas at once (section 5.1.3). */
 function sendReads(step: ClientStep): void {
   const { state } = step;
   let onTheirWay = state.sent.filter(({ read }) => read !== null).length;
@@ -312,7 +333,7 @@ function onDeliver(step: ClientStep, from: NodeId, message: PbftMessage): void {
   const { state } = step;
   state.views[from] = Math.max(state.views[from] ?? 0, message.view);
   const isOrdered = message.type === 'reply';
-  // The primary has news for this client. Where that is a lie, a renewal has come early.
+  // An empty reply announces pending watch events. A false announcement only causes an early session renewal.
   if (isOrdered && message.results.length === 0) state.ownership.isNudged = true;
   const sent = state.sent.find(
     (each) => each.number === message.number && (each.request !== null) === isOrdered,
@@ -325,7 +346,7 @@ function onDeliver(step: ClientStep, from: NodeId, message: PbftMessage): void {
 function votesIn(
   message: ReplyMessage | ReadReplyMessage,
 ): readonly { readonly place: number; readonly vote: Vote }[] {
-  // Stores are read as they are: there is no view in which they would have to agree.
+  // Replies to a read-only request count together, whichever views they come from.
   if (message.type === 'readReply')
     return [{ place: 0, vote: { result: message.result, tentativeIn: readView } }];
   const { tentative, results, view } = message;
@@ -333,9 +354,12 @@ function votesIn(
   return results.map(({ at: place, result }) => ({ place, vote: { result, tentativeIn } }));
 }
 
-/** Any sequence number but 0 says so of a read; it gets its own when it is sent. */
+/**
+ * Placeholder sequence number that marks a read as one that must be ordered. The read gets its real number
+ * when it is sent.
+ */
 const toBeOrdered = -1;
-/** Of no view. */
+/** Placeholder view for replies to read-only requests, which belong to no view. */
 const readView = -1;
 
 function take(step: ClientStep, sent: Sent, from: NodeId, place: number, given: Vote): void {
@@ -344,11 +368,11 @@ function take(step: ClientStep, sent: Sent, from: NodeId, place: number, given: 
   const votes = sent.votes[place];
   if (asked === undefined || asked === null || votes === undefined) return;
   votes[from] = given;
-  // Of a session no read of the stores tells anything.
+  // Read-only requests cannot observe sessions, so opening a session does not need a full quorum of replies.
   const needsQuorum = state.options.readOnlyOptimisation && asked.mode !== 'openSession';
   const result = agreedOn(state.group, votes, needsQuorum);
   if (result === null) return;
-  // It may show what a watch has not told yet.
+  // The result could reveal a change before its watch event is delivered, so the read must be ordered.
   if (sent.request === null && state.ownership.sessionMs > 0) return orderRead(step, sent);
   sent.asked[place] = null;
   if (asked.mode === 'openSession') onOpened(step, result);
@@ -376,7 +400,8 @@ function onResult(step: ClientStep, asked: Asked, result: Uint8Array): void {
     if (isRenewal(asked)) endRenewal(step, answer.news, isWatching(step.state), asked.sequence);
     return reply(step, asked, answer.result);
   }
-  // Nothing is wrong with a renewal: where it is refused the session is of no use any more, and asking again would never end.
+  // A renewal is always well formed, so a rejected renewal means that the session is unusable. Retrying would
+  // loop forever.
   const isExpired = answer?.kind === 'session-expired' || isRenewal(asked);
   if (asked.request !== null) refuse(step, asked.request, isExpired ? 'session-expired' : 'bad-command');
   if (isExpired) expireSession(step);
@@ -387,8 +412,8 @@ function isWatching(state: ClientState): boolean {
 }
 
 /**
- * The store has forgotten this session, and with it which of its commands have been carried out: those that were ever sent
- * may have been. The others go into a new session.
+ * Handles the expiry of the session. The store no longer knows which of its commands were executed, so
+ * commands already sent fail with `session-expired`. Unsent commands move to a new session.
  */
 function expireSession(step: ClientStep): void {
   const { state } = step;
@@ -408,7 +433,10 @@ function expireSession(step: ClientStep): void {
   if (!state.isOpening && state.waiting.length > 0) openSession(step);
 }
 
-/** Gives up what has waited too long, and asks all replicas about what has not been answered in time (4.1). */
+/**
+ * Fails operations that are past their deadline, and retransmits overdue requests to all replicas (section
+ * 4.1).
+ */
 function onRetryTimeout(step: ClientStep): void {
   const { state, now } = step;
   state.wakeAt = null;
@@ -425,7 +453,10 @@ function onRetryTimeout(step: ClientStep): void {
   }
 }
 
-/** The stores did not agree, since something is being written, or too few answered: the read is ordered like a write. */
+/**
+ * Requeues a read-only request so that it is ordered like a write. This is the fallback when replies differ
+ * because of a concurrent write, or too few arrive.
+ */
 function orderRead(step: ClientStep, sent: Sent): void {
   const { state } = step;
   state.sent.splice(state.sent.indexOf(sent), 1);
@@ -435,15 +466,19 @@ function orderRead(step: ClientStep, sent: Sent): void {
   if (state.session === null && !state.isOpening) openSession(step);
 }
 
-/** f + 1 have carried out all that is left of it, so that none of them waits for it any more; the others have not, though all were asked. */
+/**
+ * Returns whether a request should be reissued: f + 1 replicas have executed all its remaining operations and
+ * no longer wait for it, but the others have not replied despite retransmissions.
+ */
 function isWorthRenewing({ group }: ClientState, it: Sent): boolean {
   if (it.attempts < it.renewableFrom) return false;
   return it.votes.every((each, place) => it.asked[place] === null || agreedOn(group, each, false) !== null);
 }
 
 /**
- * Where an answer takes a quorum and too few give it: who is missing may have left the view, alone. The same commands in a request of
- * a new number make every replica wait for it, so that all go on together where it can't be ordered; the store carries them out once.
+ * Reissues the remaining operations under a new request number. This is needed when a result requires a
+ * quorum of replies and a missing replica may have left the view alone. A new request starts every replica's
+ * timer, so all change view together if it cannot be ordered. The store deduplicates the commands.
  */
 function renewed(state: ClientState, sent: Sent): Sent {
   const open = sent.asked.flatMap((asked, place) => (asked === null ? [] : [{ asked, place }]));
@@ -481,7 +516,10 @@ function giveUp(step: ClientStep): void {
   removeDone(state);
 }
 
-/** Commands that came later than the attempt to open a session still wait for it, however long its answer takes. */
+/**
+ * Extends the deadline of an `openSession` operation while user commands still wait for the session. Returns
+ * whether the deadline was extended.
+ */
 function isStillWanted({ state, now }: ClientStep, asked: Asked): boolean {
   const isWanted = asked.mode === 'openSession' && state.waiting.some(({ request }) => request !== null);
   if (isWanted) asked.deadlineAt = now + state.options.requestTimeoutMs;
@@ -498,7 +536,10 @@ function removeDone(state: ClientState): void {
   state.sent.splice(0, state.sent.length, ...open);
 }
 
-/** A request on its way to the primary may be lost with the link, so all replicas are asked at once. */
+/**
+ * If the link to the primary goes down, retransmits requests to all replicas immediately, because they may
+ * have been lost with the link.
+ */
 function onPeerDown(step: ClientStep, peer: NodeId): void {
   const { state } = step;
   const at = state.linked.indexOf(peer);
@@ -509,7 +550,7 @@ function onPeerDown(step: ClientStep, peer: NodeId): void {
   }
 }
 
-/** Makes sure that the retry timer fires no later than `at`; it looks at everything then. */
+/** Ensures that the retry timer fires no later than `at`. The timer's handler checks all deadlines. */
 function wake(step: ClientStep, at: number): void {
   const { state, now } = step;
   if (state.wakeAt !== null && state.wakeAt <= at) return;

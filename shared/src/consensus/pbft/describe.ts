@@ -1,10 +1,10 @@
 import type { MessageInfo } from '../../core/index.js';
 import type { PbftMessage, ProposalBody } from './messages.js';
 
-/** Digits of a digest that a person compares. */
+/** Number of hex digits of a digest that the UI displays. */
 const shownDigits = 8;
 
-/** What the screen shows of a message. */
+/** Summarises a PBFT message for display in the UI. */
 export function describe(message: PbftMessage): MessageInfo {
   const { type } = message;
   const kind = type.charAt(0).toUpperCase() + type.slice(1);

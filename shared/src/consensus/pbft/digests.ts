@@ -3,12 +3,15 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { encodeCanonical } from '../../wire/index.js';
 import type { Batch, CheckpointBody, Digest, NewViewBody, SignedViewChange, StateMeta } from './messages.js';
 
-/** Signatures are no part of any digest: who holds its own statement has not got the one that its host makes. */
+/**
+ * Returns the SHA-256 digest of a labelled value. Callers leave signatures out, because the runtime adds them
+ * on sending and a replica's copy of its own statement has none.
+ */
 function digestOf(what: string, value: unknown): Digest {
   return bytesToHex(sha256(encodeCanonical([what, value])));
 }
 
-/** Of the requests in their order; that of the empty batch names the null request. */
+/** Returns the digest of a batch of requests, in order. The empty batch represents the null request. */
 export function batchDigest(batch: Batch): Digest {
   return digestOf(
     'batch',
@@ -16,15 +19,18 @@ export function batchDigest(batch: Batch): Digest {
   );
 }
 
-/** The null request's digest (4.4). */
+/** The digest of the null request (section 4.4). */
 export const nullDigest: Digest = batchDigest([]);
 
-/** What a checkpoint states: the store, by its snapshot's bytes, and what else is state. */
+/**
+ * Returns the digest that a CHECKPOINT carries. It covers the store's snapshot and the replica's own
+ * metadata.
+ */
 export function stateDigest(snapshotDigest: string, meta: StateMeta): Digest {
   return digestOf('state', [snapshotDigest, meta]);
 }
 
-/** What a view change says; equal statements have equal ones, whoever's signatures are in them. */
+/** Returns the digest of a VIEW-CHANGE's contents, ignoring signatures. */
 export function viewChangeDigest({ signer, body }: SignedViewChange): Digest {
   const { view, stable, prepared } = body;
   const checkpoint = ({ sequence, digest }: CheckpointBody): unknown => [sequence, digest];
@@ -41,7 +47,7 @@ export function viewChangeDigest({ signer, body }: SignedViewChange): Digest {
   ]);
 }
 
-/** What a NEW-VIEW says: V and O, whoever's signatures are in them. */
+/** Returns the digest of a NEW-VIEW's contents (the paper's sets V and O), ignoring signatures. */
 export function newViewDigest({ view, viewChanges, prePrepares }: NewViewBody): Digest {
   return digestOf('new-view', [view, viewChanges, prePrepares.map(({ signer, body }) => [signer, body])]);
 }

@@ -4,9 +4,9 @@ import { windowMax } from './messages.js';
 import { type PbftOptions, parseOptions } from './options.js';
 
 /**
- * For one seed of the simulator: all that the options allow, small batches, windows and intervals more often, so that checkpoints, full
- * windows and view changes are part of every run. Times are drawn by what they are to each other: ten times as long, all of them, would be
- * the same run, ten times slower.
+ * Samples random PBFT options for one simulation. Small batches, windows and checkpoint intervals are
+ * favoured, so that every run includes checkpoints, full windows and view changes. Timeouts are sampled
+ * relative to each other, because scaling them all would only slow the same run down.
  */
 export function drawOptions(random: RandomState): PbftOptions {
   const checkpointInterval = pick(random, [1, 2, 4, 8, 16, 128, 256]);

@@ -7,15 +7,15 @@ const digest = '0'.repeat(64);
 const other = '1'.repeat(64);
 const body = { view: 5, sequence: 7, digest };
 
-describe('a replica says once only', () => {
-  it('which batch it proposes at a place in a view', () => {
+describe('exclusive claims for equivocation detection', () => {
+  it('maps a PRE-PREPARE to one digest per view and sequence number', () => {
     expect(exclusive(signed('b', 'pre-prepare', body), voters)).toEqual({
       slot: 'pre-prepare 5/7',
       what: digest,
     });
   });
 
-  it('which batch it agrees with there, and that rests on the pre-prepare of the view’s primary', () => {
+  it('maps a PREPARE to one digest per view and sequence number, implying the primary’s PRE-PREPARE', () => {
     expect(exclusive(signed('c', 'prepare', body), voters)).toEqual({
       slot: 'prepare 5/7',
       what: digest,
@@ -23,12 +23,12 @@ describe('a replica says once only', () => {
     });
   });
 
-  it('what its state is at a checkpoint', () => {
+  it('maps a CHECKPOINT to one digest per sequence number', () => {
     const checkpoint = signed('a', 'checkpoint', { sequence: 8, digest });
     expect(exclusive(checkpoint, voters)).toEqual({ slot: 'checkpoint 8', what: digest });
   });
 
-  it('how a view begins: by V and O, whoever’s signatures stand in them', () => {
+  it('identifies a NEW-VIEW by its contents and ignores the signatures inside it', () => {
     const newView = (prePrepared: string, signature: Uint8Array | null) =>
       exclusive(
         signed('b', 'new-view', {
@@ -44,16 +44,16 @@ describe('a replica says once only', () => {
   });
 });
 
-describe('nothing is excluded by', () => {
+describe('statements without an exclusive claim', () => {
   it.each([
-    ['a view change, which a restart may make anew', signed('a', 'view-change', { view: 1 })],
+    ['a view change, which may differ after a restart', signed('a', 'view-change', { view: 1 })],
     ['a request', { ...signed('a', 'request', { number: 1 }), instance: 'client' }],
-    ['what a client signs', { ...signed('a', 'prepare', body), instance: 'client' }],
-    ['a stranger', signed('z', 'prepare', body)],
-    ['a statement of another form', signed('a', 'prepare', { ...body, view: -1 })],
-    ['no digest', signed('a', 'checkpoint', { sequence: 8, digest: 'x' })],
-    ['nothing at all', signed('a', 'pre-prepare', null)],
-  ])('%s', (_what, statement) => {
+    ['a statement signed by a client', { ...signed('a', 'prepare', body), instance: 'client' }],
+    ['a statement from a non-replica', signed('z', 'prepare', body)],
+    ['a malformed statement', signed('a', 'prepare', { ...body, view: -1 })],
+    ['a checkpoint with an invalid digest', signed('a', 'checkpoint', { sequence: 8, digest: 'x' })],
+    ['a statement with a null body', signed('a', 'pre-prepare', null)],
+  ])('returns null for %s', (_what, statement) => {
     expect(exclusive(statement, voters)).toBeNull();
   });
 });

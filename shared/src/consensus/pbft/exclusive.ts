@@ -6,9 +6,12 @@ import type { CheckpointBody, NewViewBody, ProposalBody } from './messages.js';
 import { checkpointBodySchema, newViewBodySchema, proposalBodySchema } from './schemas.js';
 
 /**
- * What a replica may say once only, since it is durable before it is said: one batch in each place of each view (pre-prepare, prepare), one
- * state at each checkpoint, one NEW-VIEW. A prepare rests on the primary's pre-prepare. A VIEW-CHANGE is not among them: who restarts while it
- * waits for a view asks for it anew with what is stable by then. Nor is a request, whose numbers are its client's affair.
+ * Maps a signed statement to the claim that a correct replica makes at most once, for equivocation detection.
+ * A replica signs one digest per view and sequence number (PRE-PREPARE, PREPARE), one digest per checkpoint,
+ * and one NEW-VIEW per view, because it persists each before sending. A PREPARE also implies the primary's
+ * PRE-PREPARE.
+ *
+ * Returns null for a VIEW-CHANGE, which may legitimately differ after a restart, and for a client request.
  */
 export function exclusive(
   { signer, instance, statement, body }: Signed<unknown>,

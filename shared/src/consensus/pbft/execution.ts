@@ -8,10 +8,13 @@ import type { PbftState } from './state.js';
 import { isPrimary, type Step, sendToClient } from './step.js';
 
 type Entry = { readonly index: number; readonly reign: number; readonly command: Uint8Array | null };
-/** Runs of views in the log that the screen is shown. */
+/** Maximum number of view boundaries in the log that are kept for display. */
 const reignsMax = 64;
 
-/** 4.2: requests are executed in the order of their sequence numbers, once committed. Each batch takes an entry an operation, the null request one. */
+/**
+ * Passes committed batches to the store in sequence number order (section 4.2). Each operation becomes one
+ * log entry, and so does the null request.
+ */
 export function executeCommitted(step: Step): void {
   const { state } = step;
   const entries: Entry[] = [];
@@ -23,7 +26,10 @@ export function executeCommitted(step: Step): void {
   if (entries.length > 0) step.effects.push({ type: 'commit', entries });
 }
 
-/** The store stands, or is about to, where a checkpoint is due: nothing may follow before the snapshot is taken. */
+/**
+ * Returns whether execution has reached a checkpoint whose snapshot has not been started. No further batch
+ * may be executed until then.
+ */
 function isAtCheckpoint({ handed, options, snapshot, taking }: PbftState): boolean {
   const taken = Math.max(snapshot?.meta.sequence ?? 0, taking?.sequence ?? 0);
   return handed % options.checkpointInterval === 0 && handed > taken;
@@ -44,8 +50,9 @@ function handToStore(state: PbftState, sequence: number, batch: Batch, entries: 
 }
 
 /**
- * What the store is given for a batch, from entry `first` on. A past request changes nothing, nor does a command in another client's name, or the claim
- * of who is no replica; nobody waits for their answers.
+ * Converts a batch to log entries, numbered from `first`. An operation becomes a no-op if its request is
+ * stale, if it uses another client's name, or if it is an expiry claim from a non-replica. No client waits
+ * for those results.
  */
 function entriesOf(
   { view, newest, group }: Pick<PbftState, 'view' | 'newest' | 'group'>,
@@ -66,8 +73,9 @@ function entriesOf(
 }
 
 /**
- * 5.1.2: a batch that has prepared is executed at once where all before it has committed. The certificate is durable by then, so a view
- * change tells it; a quorum of such answers is worth as much as a quorum of commits.
+ * Executes the next batch tentatively if it has prepared and all earlier batches have committed (section
+ * 5.1.2). The prepared certificate is already durable and will appear in any view change, so a quorum of
+ * tentative replies is as strong as a quorum of commits.
  */
 export function executeTentatively(step: Step): void {
   const { state } = step;
@@ -92,8 +100,9 @@ export function executeTentatively(step: Step): void {
 }
 
 /**
- * The view is left, or the store replaced: what had not committed may never. Its client may have been answered by a quorum, though, and
- * then it will: until this replica knows, its store would deny that answer to a reader.
+ * Undoes the tentative execution when the replica leaves the view or replaces its store, because the batch
+ * may never commit. The client may already have a quorum of tentative replies, however, so reads are held
+ * back until that sequence number is executed.
  */
 export function rollBack(step: Step): void {
   const { state } = step;
@@ -106,7 +115,7 @@ export function rollBack(step: Step): void {
 function onExecutedTentatively(step: Step, outcomes: readonly Outcome[]): void {
   const { tentative } = step.state;
   const isStill = tentative !== null && !tentative.isAnswered && outcomes.length === tentative.entries;
-  // Rolled back, or committed, before the store's word came.
+  // The batch was rolled back or committed before the store returned its results.
   if (!isStill || outcomes[0]?.index !== step.state.handedIndex + 1) return;
   tentative.isAnswered = true;
   answerTentatively(
@@ -116,7 +125,7 @@ function onExecutedTentatively(step: Step, outcomes: readonly Outcome[]): void {
   );
 }
 
-/** The store has answered: so are the clients. */
+/** Handles results from the store and replies to the clients of each completed batch. */
 export function onExecuted(step: Step, outcomes: readonly Outcome[], isTentative: boolean): void {
   if (isTentative) return onExecutedTentatively(step, outcomes);
   const { state } = step;
@@ -125,7 +134,7 @@ export function onExecuted(step: Step, outcomes: readonly Outcome[], isTentative
     const executing = state.executing[0];
     assert(
       executing !== undefined && index === state.appliedIndex + 1,
-      'the store executes what it was given',
+      'the store returned a result for an unexpected index',
     );
     state.appliedIndex = index;
     executing.results.push(result);
@@ -138,7 +147,11 @@ export function onExecuted(step: Step, outcomes: readonly Outcome[], isTentative
   takeCheckpointIfDue(step);
 }
 
-/** Watches have fired: their clients ask for what they lack, and believe f + 1 answers. Who is not told finds out when it renews its session. */
+/**
+ * Sends an empty reply to each client whose watch has fired. The client then fetches the events with a
+ * session renewal, which needs f + 1 matching replies. A client that misses the notification gets the events
+ * at its next regular renewal.
+ */
 function tellOfNews(step: Step, outcomes: readonly Outcome[]): void {
   const { view } = step.state;
   for (const { untold = [] } of outcomes)
@@ -146,7 +159,7 @@ function tellOfNews(step: Step, outcomes: readonly Outcome[]): void {
       sendToClient(step, client, { type: 'reply', view, number: 0, tentative: false, results: [] });
 }
 
-/** 4.3: a checkpoint after each interval of sequence numbers, of the state that the execution of the last has made. */
+/** Requests a snapshot when execution has reached a multiple of the checkpoint interval (section 4.3). */
 export function takeCheckpointIfDue(step: Step): void {
   const { state } = step;
   const isBusy = state.taking !== null || state.executed !== state.handed || state.installing !== null;

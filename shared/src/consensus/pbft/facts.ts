@@ -4,25 +4,26 @@ import { type PbftMessage, votersMax } from './messages.js';
 import { type PbftOptions, parseOptions } from './options.js';
 import { reportRules } from './report-rules.js';
 
-/** What pages ask of PBFT. */
+/** PBFT's manifest: the metadata that the UI needs without loading the protocol's implementation. */
 export const facts = {
   name: 'pbft',
   kind: 'log',
   instances: { server: { runsAt: 'servers' }, client: { runsAt: 'all' } },
   voters: {
-    // Three bear no liar, which is worth seeing, too.
+    // Three replicas tolerate no Byzantine node, which is also worth demonstrating.
     min: 3,
     max: votersMax,
     canChange: false,
   },
   parseOptions,
-  // All strategies mean something here.
+  // Every Byzantine strategy applies to PBFT.
   forgery: {},
   signed: { exclusive },
   bears: {
-    // Those that are left must still make a quorum.
+    // The remaining replicas must still form a quorum.
     crashes: (voters) => voters - byzantineQuorum(voters),
-    // Where every answer takes a quorum, liars that answer clients otherwise can keep it from coming about.
+    // With the read-only optimisation every result needs a quorum of replies, which Byzantine replicas can
+    // prevent by sending wrong results.
     liars: (voters, { readOnlyOptimisation }) => (readOnlyOptimisation ? 0 : liarsTolerated(voters)),
   },
   rules: { ofReports: () => reportRules },

@@ -18,14 +18,17 @@ import type {
 } from './messages.js';
 import { nothingStable } from './state.js';
 
-/** Messages that a liar remembers for its view changes. */
+/** Maximum number of messages that a Byzantine replica remembers for building false VIEW-CHANGE messages. */
 const keptMax = 512;
 
-/** Takes note of what can be shown in a view change though it proves nothing, or no more what it did. */
+/**
+ * Remembers pre-prepares and the replica's own earlier VIEW-CHANGE messages, from which invalid or outdated
+ * certificates can be built later.
+ */
 export function learnForViews(message: PbftMessage, { self, kept }: LiarContext<PbftMessage>): void {
   const keep = (key: string, kind: PbftMessage): void => {
     kept.set(key, kind);
-    // What else is kept counts, too.
+    // The limit also covers entries that other code stores in this map.
     forgetOldest(kept, keptMax);
   };
   if (message.type === 'prePrepare')
@@ -38,7 +41,7 @@ export function learnForViews(message: PbftMessage, { self, kept }: LiarContext<
 }
 
 const proposedKey = (sequence: number): string => `proposed ${sequence}`;
-/** The first view change that told of it. */
+/** Returns the key under which the first VIEW-CHANGE with a certificate for `sequence` is remembered. */
 const preparedKey = (sequence: number): string => `prepared ${sequence}`;
 
 type Way = (body: ViewChangeBody, context: LiarContext<PbftMessage>) => ViewChangeBody | null;
@@ -50,7 +53,7 @@ const keepBackSome: Way = (body, { random }) => {
   return { ...body, stable: prepared.length === 0 ? nothingStable : body.stable, prepared };
 };
 
-/** A certificate that nobody has signed. */
+/** Adds a fabricated prepared certificate that lacks the other replicas' signatures. */
 const makeUp: Way = (body, context) => {
   const { random, self, voters } = context;
   const sequence = (body.prepared.at(-1)?.prePrepare.body.sequence ?? body.stable.sequence) + 1;
@@ -64,7 +67,7 @@ const makeUp: Way = (body, context) => {
   return { ...body, prepared: [...body.prepared, { prePrepare, prepares }] };
 };
 
-/** True certificates of earlier views, where others have prepared since. */
+/** Replaces prepared certificates with valid but outdated ones from earlier views. */
 const showOutdated: Way = (body, { kept }) => {
   const outdated = (certificate: PreparedCertificate): PreparedCertificate => {
     const { sequence, view } = certificate.prePrepare.body;
@@ -78,7 +81,10 @@ const showOutdated: Way = (body, { kept }) => {
   return prepared.every((each, i) => each === body.prepared[i]) ? null : { ...body, prepared };
 };
 
-/** As the primary that it was: the null request where a batch had prepared, with the prepares that others signed for that. */
+/**
+ * In certificates from views in which this replica was primary, replaces the pre-prepare with one for the
+ * null request and keeps the original prepares.
+ */
 const changeBatch: Way = (body, context) => {
   const { self, voters } = context;
   const isOwn = ({ prePrepare }: PreparedCertificate): boolean =>
@@ -91,7 +97,10 @@ const changeBatch: Way = (body, context) => {
   return { ...body, prepared: body.prepared.map(changed) };
 };
 
-/** One batch of others that was proposed and has not prepared, with its own prepare as often as a quorum takes. */
+/**
+ * Adds a certificate for a batch that another primary proposed but that never prepared, repeating this
+ * replica's own PREPARE to fill the quorum.
+ */
 const countTwice: Way = (body, context) => {
   const { kept, voters, self, random } = context;
   const told = new Set(body.prepared.map(({ prePrepare }) => prePrepare.body.sequence));
@@ -112,7 +121,10 @@ const countTwice: Way = (body, context) => {
 
 const ways: readonly Way[] = [keepBackAll, keepBackSome, makeUp, showOutdated, changeBatch, countTwice];
 
-/** Keeps back what had prepared, or the checkpoint, or shows certificates that prove nothing, or no more what they did. */
+/**
+ * Corrupts this replica's VIEW-CHANGE at random: omits certificates or the checkpoint, or includes invalid or
+ * outdated certificates.
+ */
 export function forgeViewChange(
   { viewChange }: ViewChangeMessage,
   context: LiarContext<PbftMessage>,
@@ -123,7 +135,10 @@ export function forgeViewChange(
   return told === null ? null : { type: 'viewChange', viewChange: own(context, 'view-change', told) };
 }
 
-/** Leaves out what had prepared, or puts the null request or nothing at all in its place. */
+/**
+ * Corrupts this replica's NEW-VIEW: drops the last pre-prepare, or replaces every pre-prepare with the null
+ * request.
+ */
 export function forgeNewView(
   { newView }: NewViewMessage,
   context: LiarContext<PbftMessage>,

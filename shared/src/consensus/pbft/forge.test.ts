@@ -56,12 +56,12 @@ const lies: readonly (readonly [string, Lie])[] = [
   ['readReply', 'other-result'],
 ];
 
-describe('lies in PBFT', () => {
+describe('PBFT message mutator', () => {
   it.each(lies)(
-    'of a %s, by %s, are messages like any other, in the liar’s own name, and leave the truth as it is',
+    'turns a %s into a valid message in the node’s own name with mutation %s, leaving the original unchanged',
     (type, lie) => {
       const truth = of[type];
-      if (truth === undefined) throw new Error(`there is no ${type}`);
+      if (truth === undefined) throw new Error(`no fixture for ${type}`);
       const before = structuredClone(truth);
       for (let seed = 1; seed <= 20; seed++) {
         const lied = forgery.forge(truth, lie, context('r0', seed));
@@ -76,9 +76,9 @@ describe('lies in PBFT', () => {
     },
   );
 
-  it('of another order are told of what a primary proposes, and of nothing that its view begins with, which all compute', () => {
+  it('equivocates on new proposals but not on the pre-prepares of a NEW-VIEW', () => {
     const begins = of['newView'];
-    if (begins === undefined) throw new Error('it is there');
+    if (begins === undefined) throw new Error('the newView fixture is missing');
     const liar = context('r0');
     forgery.learn(begins, liar);
     const again = prePrepare('r0', 4, 5, batch);
@@ -90,9 +90,9 @@ describe('lies in PBFT', () => {
     expect(forgery.forge(next, 'other-order', liar)).not.toBeNull();
   });
 
-  it('of another order are told alike by all who have met the proposal, in proposals and in votes', () => {
+  it('uses the same conflicting digest in proposals and votes at every node that has seen the proposal', () => {
     const [truth, vote, commit] = [of['prePrepare'], of['prepare'], of['commit']];
-    if (truth === undefined || vote === undefined || commit === undefined) throw new Error('they are there');
+    if (truth === undefined || vote === undefined || commit === undefined) throw new Error('a message fixture is missing');
     const primary = context('r0');
     const other = { ...context('r3'), otherOrders: new Map<string, string>() };
     for (const each of [primary, other]) forgery.learn(truth, each);
@@ -109,7 +109,7 @@ describe('lies in PBFT', () => {
     expect(forgery.forge(commit, 'other-order', context('r3'))).toBeNull();
   });
 
-  it('of the order of two requests that come one by one are told of both, by all who collude', () => {
+  it('swaps the order of two consecutive single requests consistently at all Byzantine nodes', () => {
     const [one, two] = [request('a', 1), request('b', 1)];
     const proposals = [prePrepare('r0', 0, 5, [one]), prePrepare('r0', 0, 6, [two])];
     for (const liar of [context('r0'), context('r3', 9)]) {
@@ -127,7 +127,7 @@ describe('lies in PBFT', () => {
     expect(last).toMatchObject({ batch: [two, one] });
   });
 
-  it('of what others have signed are not made: they are passed on, or made up without a signature that holds', () => {
+  it('does not mutate statements signed by other nodes, and impersonates them only with an invalid signature', () => {
     for (const [type, lie] of lies) {
       const truth = of[type];
       if (truth === undefined || signedParts(truth).length === 0 || type === 'checkpoint') continue;
@@ -139,7 +139,7 @@ describe('lies in PBFT', () => {
     }
   });
 
-  it('in view changes leave something out, or show certificates that prove nothing or no more what they did', () => {
+  it('corrupts a VIEW-CHANGE by omitting certificates or by adding invalid or outdated ones', () => {
     const group = { replicas: voters, faults: 1, quorum: 3 };
     const again = certificate('r1', ['r2', 'r3'], proposal(1, 6, [request('c', 1)]));
     const before = certificate('r0', ['r1', 'r2'], proposal(0, 6, batch));
@@ -153,14 +153,14 @@ describe('lies in PBFT', () => {
       forgery.learn({ type: 'viewChange', viewChange: viewChange('r0', 1, [before]) }, liar);
       forgery.learn(prePrepare('r1', 1, 7, batch), liar);
       const lied = forgery.forge(truth, 'left-out', liar);
-      if (lied?.type !== 'viewChange') throw new Error('a lie is of its kind');
+      if (lied?.type !== 'viewChange') throw new Error('the mutation changed the message type');
       const { prepared } = lied.viewChange.body;
       const others = prepared
         .flatMap(({ prePrepare: each, prepares }) => [each, ...prepares])
         .filter(({ signer }) => signer !== 'r0');
       const why = viewChangeFault(group, lied.viewChange, { interval: 4, window: 8 });
-      // The host drops what others have not signed, and the replica what proves nothing.
-      if (others.some(({ signature }) => signature?.length === 8)) seen.add('signed by nobody');
+      // The runtime drops invalid signatures, and the replica rejects invalid certificates.
+      if (others.some(({ signature }) => signature?.length === 8)) seen.add('signature invalid');
       else if (why !== null) seen.add(why);
       else if (prepared.length < 2) seen.add('kept back');
       else seen.add(prepared[1]?.prePrepare.body.view === 0 ? 'outdated' : 'true');
@@ -168,14 +168,14 @@ describe('lies in PBFT', () => {
     expect([...seen].sort()).toEqual([
       'kept back',
       'outdated',
-      'prepares of something else',
-      'signed by nobody',
+      'prepare does not match the pre-prepare',
+      'signature invalid',
       'too few prepares',
       'true',
     ]);
   });
 
-  it('agree with whatever is proposed, in both phases', () => {
+  it('votes for any proposal with both a PREPARE and a COMMIT', () => {
     const truth = of['prePrepare'];
     const votes = truth === undefined ? [] : forgery.agree(truth, context('r3'));
     expect(votes).toEqual([

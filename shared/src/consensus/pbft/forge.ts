@@ -24,7 +24,7 @@ import {
   type ReplyMessage,
 } from './messages.js';
 
-/** How PBFT's messages are made lies. */
+/** The message mutator that Byzantine nodes use to corrupt PBFT messages. */
 export const forgery: Forgery<PbftMessage> = { wordOf, learn, forge, agree, impersonate };
 
 function wordOf(message: PbftMessage, voters: readonly NodeId[]): Word {
@@ -63,27 +63,30 @@ function learn(message: PbftMessage, context: LiarContext<PbftMessage>): void {
     if (isHeldBack(message)) context.kept.set(heldKey(message.prePrepare.body), message);
     note(message.prePrepare.body, batchDigest(inOtherOrder(message, context)));
   }
-  // What a view begins with is shown to all alike, since all compute it: who voted for anything else would hold some up.
+  // Every replica recomputes a NEW-VIEW's pre-prepares, so they cannot be equivocated. Voting for another
+  // digest would only stall some replicas.
   if (message.type === 'newView')
     for (const { body } of message.newView.body.prePrepares) note(body, body.digest);
 }
 
-/** Whose other order is told is one proposal: of one view. */
+/** Returns the key of a proposal in the table of conflicting digests. The key includes the view. */
 function orderKey({ view, sequence, digest }: ProposalBody): string {
   return `${view}/${sequence}/${digest}`;
 }
 
-/** Proposals that a liar remembers. */
+/** Maximum number of proposals for which a Byzantine replica remembers a conflicting digest. */
 const ordersMax = 1_024;
 
 /**
- * Real requests, signed by their clients. Of two that come alone, one after the other, the first is held back and told behind the second;
- * one behind several is simply there twice.
+ * Builds the conflicting batch that an equivocating primary sends, using only real requests signed by their
+ * clients. A batch of several requests is reversed. Of two consecutive single requests, the first is
+ * postponed until after the second. A single request that follows a larger batch is duplicated.
  */
 function inOtherOrder(message: PrePrepareMessage, { kept, isColluding }: LiarContext<PbftMessage>): Batch {
   const { batch, prePrepare } = message;
-  // Colluders may have joined or restarted at different times, so they cannot rely on earlier proposals. They replace a batch with the
-  // null request, and leave session upkeep alone so that the first conflict is about a command that somebody submitted.
+  // Colluders may have joined or restarted at different times, so they cannot rely on earlier proposals. They
+  // replace a batch with the null request, and skip session maintenance so that the first conflict is about a
+  // user's command.
   if (isColluding === true) return hasWrite(batch) ? nullBatch : batch;
   if (batch.length > 1) return [...batch].reverse();
   if (isHeldBack(message)) return nullBatch;
@@ -185,7 +188,9 @@ function forgeReply(message: ReplyMessage, random: RandomState): PbftMessage {
   return { ...message, results };
 }
 
-/** Votes in both phases, for whatever is proposed or voted for here, and without looking. */
+/**
+ * Returns a PREPARE and a COMMIT for any proposal seen in a PRE-PREPARE or PREPARE, without validating it.
+ */
 function agree(message: PbftMessage, context: LiarContext<PbftMessage>): readonly PbftMessage[] {
   const body =
     message.type === 'prePrepare'

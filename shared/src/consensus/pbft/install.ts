@@ -7,7 +7,10 @@ import type { StateMessage } from './messages.js';
 import { broadcast, type Step } from './step.js';
 import { endFetch, startFetch } from './transfer.js';
 
-/** 4.6.2: the state has come, from anybody: the statements of f + 1 prove it, down to the snapshot's bytes. */
+/**
+ * Handles a state transfer (section 4.6.2). The sender need not be trusted, because f + 1 CHECKPOINT
+ * statements authenticate the snapshot's bytes.
+ */
 export function onState(
   step: Step,
   from: NodeId,
@@ -22,7 +25,7 @@ export function onState(
     checkpointFault(state.group, checkpoint, state.options.checkpointInterval, state.group.faults + 1) ??
     (meta.sequence === sequence && stateDigest(snapshotDigest, meta) === checkpoint.digest
       ? null
-      : 'it is not the state that the statements are about');
+      : 'state does not match the checkpoint digest');
   if (isBusy || !isWanted || why !== null) {
     if (why !== null) note(step, 'state-refused', { from, sequence, why });
     return;
@@ -32,11 +35,14 @@ export function onState(
   step.effects.push({ type: 'installSnapshot', index: meta.index, meta, ops: [] });
 }
 
-/** The store stands at the checkpoint, and so does the disk. Which requests it holds nobody can tell: who waits asks again. */
+/**
+ * Moves the replica to the checkpoint whose snapshot is now in the store and on disk. Waiting requests are
+ * dropped, because the snapshot may already include them. Their clients will retransmit.
+ */
 export function onSnapshotInstalled(step: Step): void {
   const { state } = step;
   const { installing } = state;
-  assert(installing !== null, 'a snapshot that was installed had been asked for');
+  assert(installing !== null, 'a snapshot was installed without being requested');
   const { checkpoint, meta } = installing;
   state.installing = null;
   state.executed = meta.sequence;
@@ -56,8 +62,11 @@ export function onSnapshotInstalled(step: Step): void {
   else startFetch(step);
 }
 
-/** Damaged on its way, or no snapshot at all: nothing has changed, and the next one is asked. */
+/**
+ * Handles a corrupt or invalid snapshot. The replica's state is unchanged, and the state transfer continues
+ * with the next replica.
+ */
 export function onSnapshotRejected(step: Step): void {
-  assert(step.state.installing !== null, 'a snapshot that was rejected had been asked for');
+  assert(step.state.installing !== null, 'a snapshot was rejected without being requested');
   step.state.installing = null;
 }

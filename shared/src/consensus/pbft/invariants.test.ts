@@ -15,7 +15,9 @@ const a: Batch = [request('a', 1)];
 const b: Batch = [request('b', 1)];
 const tick: ProcessEvent<PbftMessage> = { type: 'timeout', now: 1, timer: 'status' };
 
-/** A checker with four replicas that have just started; each test then shows it steps that break one rule. */
+/**
+ * Wraps a checker with four freshly started replicas. Each test feeds it steps that violate one invariant.
+ */
 class Watched {
   readonly checker = new PbftChecker(voters, options);
   readonly #states = new Map<string, PbftState>();
@@ -30,11 +32,11 @@ class Watched {
 
   state(node: string): PbftState {
     const state = this.#states.get(node);
-    if (state === undefined) throw new Error(`there is no ${node}`);
+    if (state === undefined) throw new Error(`unknown node ${node}`);
     return state;
   }
 
-  /** The rule that falls with this step, or null. */
+  /** Checks one step, and returns the name of the violated invariant or null. */
   see(node: string, event = tick, effects: readonly Effect<PbftMessage>[] = []): string | null {
     return this.checker.afterStep(node, this.state(node), event, effects)?.rule ?? null;
   }
@@ -43,7 +45,7 @@ class Watched {
     return this.see(node, tick, [{ type: 'send', to: 'r0', message }]);
   }
 
-  /** Writes, and makes it durable. */
+  /** Writes a value and completes the write. */
   writes(node: string, key: string, value: unknown): string | null {
     this.#write += 1;
     const ops: DiskOp[] = [{ kind: 'set', key, value }];
@@ -63,7 +65,7 @@ class Watched {
     return this.writes(node, `prepared/${made.prePrepare.body.sequence % 8}`, made);
   }
 
-  /** All accept it, and these hold the certificate. */
+  /** Makes all replicas accept the batch, and makes `holders` persist its prepared certificate. */
   commits(batch: Batch, ...holders: readonly string[]): string | null {
     for (const node of voters) this.accepts(node, batch);
     let found: string | null = null;
@@ -75,12 +77,12 @@ class Watched {
 
 const both = proposal(0, 1, a);
 
-describe('the checker', () => {
-  it('is content with a batch that all accept and three hold', () => {
+describe('PbftChecker', () => {
+  it('reports no violation when all replicas accept a batch and three persist its certificate', () => {
     expect(new Watched().commits(a, 'r0', 'r1', 'r2')).toBeNull();
   });
 
-  it('finds two batches that prepare in one view', () => {
+  it('detects two batches that prepare at the same sequence number in one view', () => {
     const watched = new Watched();
     watched.checker.lies('r0');
     watched.checker.lies('r2');
@@ -91,29 +93,29 @@ describe('the checker', () => {
   });
 
   it.each([
-    ['too few', certificate('r0', ['r1'], both)],
-    ['one twice', certificate('r0', ['r1', 'r1'], both)],
-    ['no primary', certificate('r3', ['r1', 'r2'], both)],
+    ['too few prepares', certificate('r0', ['r1'], both)],
+    ['a duplicate prepare', certificate('r0', ['r1', 'r1'], both)],
+    ['a pre-prepare from a backup', certificate('r3', ['r1', 'r2'], both)],
     [
-      'another batch',
+      'a prepare for another batch',
       {
         ...certificate('r0', ['r1'], both),
         prepares: [prepare('r1', both), prepare('r2', proposal(0, 1, b))],
       },
     ],
-  ])('finds a certificate by %s', (_what, made) => {
+  ])('detects a prepared certificate with %s', (_what, made) => {
     const watched = new Watched();
     for (const node of voters) watched.accepts(node, a);
     expect(watched.prepares('r1', made)).toBe('prepared-needs-quorum');
   });
 
-  it('finds a certificate by a word that was not given', () => {
+  it('detects a certificate with a prepare that its signer never made', () => {
     const watched = new Watched();
     for (const node of ['r0', 'r1']) watched.accepts(node, a);
     expect(watched.prepares('r1', certificate('r0', ['r1', 'r2'], both))).toBe('prepared-needs-quorum');
   });
 
-  it('finds who accepts two batches in one view, and from whom', () => {
+  it('detects a replica that accepts two batches in one view, or a pre-prepare from a backup', () => {
     const watched = new Watched();
     expect(watched.accepts('r1', a)).toBeNull();
     expect(watched.accepts('r1', b)).toBe('no-contradiction');
@@ -121,21 +123,21 @@ describe('the checker', () => {
     expect(watched.writes('r3', 'accepted/2', other)).toBe('primary-alone-proposes');
   });
 
-  it('finds what is accepted outside the window', () => {
+  it('detects a pre-prepare outside the watermarks and a misaligned low watermark', () => {
     expect(new Watched().accepts('r1', a, 0, 9)).toBe('watermarks');
     const watched = new Watched();
     watched.state('r1').stable = { sequence: 3, digest: 'd', proof: [] };
     expect(watched.see('r1')).toBe('watermarks');
   });
 
-  it('finds a view in which something else is accepted than has committed', () => {
+  it('detects a later view that accepts a batch other than the committed one', () => {
     const watched = new Watched();
     watched.commits(a, 'r0', 'r1', 'r2');
     expect(watched.accepts('r3', a, 1)).toBeNull();
     expect(watched.accepts('r2', b, 1)).toBe('committed-survives');
   });
 
-  it('finds it as well when the later view was first', () => {
+  it('detects a conflict with a committed batch even if the later view accepted its batch first', () => {
     const watched = new Watched();
     watched.commits(a, 'r0', 'r1');
     watched.accepts('r3', b, 1);
@@ -153,20 +155,20 @@ describe('the checker', () => {
 
   it.each([
     ['too few view changes', begun(both.digest, 'r1', 'r2')],
-    ['another batch than prepared', begun(nullDigest, 'r1', 'r2', 'r3')],
+    ['a batch other than the prepared one', begun(nullDigest, 'r1', 'r2', 'r3')],
     [
-      'one pre-prepare too few',
+      'a missing pre-prepare',
       {
         ...begun(both.digest, 'r1', 'r2', 'r3'),
         newView: signed('r1', 'new-view', { view: 1, viewChanges: [], prePrepares: [] }),
       },
     ],
-  ])('finds a view that begins with %s', (_what, value) => {
+  ])('detects a NEW-VIEW with %s', (_what, value) => {
     expect(new Watched().writes('r1', 'newView', value)).toBe('new-view-as-demanded');
     expect(new Watched().writes('r1', 'newView', begun(both.digest, 'r1', 'r2', 'r3'))).toBeNull();
   });
 
-  it('finds a view change that tells less than the disk holds', () => {
+  it('detects a VIEW-CHANGE that omits a persisted certificate', () => {
     const watched = new Watched();
     watched.commits(a, 'r1');
     watched.state('r1').view = 1;
@@ -178,7 +180,7 @@ describe('the checker', () => {
     expect(watched.says('r1', { type: 'viewChange', viewChange: whole })).toBeNull();
   });
 
-  it('finds words of a view that was left, and words that no disk holds', () => {
+  it('detects votes that are sent before they are durable or after leaving the view', () => {
     const watched = new Watched();
     expect(watched.says('r1', { type: 'prepare', prepare: prepare('r1', both) })).toBe('promise-needs-disk');
     expect(watched.says('r1', { type: 'commit', ...both })).toBe('promise-needs-disk');
@@ -188,7 +190,7 @@ describe('the checker', () => {
     expect(watched.says('r1', { type: 'prepare', prepare: prepare('r1', both) })).toBe('left-view');
   });
 
-  it('finds a view that goes back, across a crash too', () => {
+  it('detects a view number that decreases across a crash', () => {
     const watched = new Watched();
     watched.state('r1').view = 2;
     watched.writes('r1', 'view', { view: 2, isActive: false });
@@ -219,7 +221,7 @@ describe('the checker', () => {
     return watched.see(node, tick, [{ type: 'commit', entries: [{ index: 1, reign: 0, command: null }] }]);
   };
 
-  it('finds what is executed without a quorum of commits, or by commits without certificates', () => {
+  it('detects execution without a quorum of commits, or with commits that have no certificate', () => {
     const watched = new Watched();
     watched.commits(a, 'r0', 'r1', 'r2');
     expect(executes(watched, 'r1', a, ['r0', 'r1'])).toBe('commit-needs-quorum');
@@ -231,7 +233,7 @@ describe('the checker', () => {
     expect(executes(good, 'r1', a, ['r0', 'r1', 'r2'])).toBeNull();
   });
 
-  it('finds two replicas that execute different batches, or at different entries', () => {
+  it('detects two replicas that execute one sequence number as different log entries', () => {
     const watched = new Watched();
     watched.commits(a, 'r0', 'r1', 'r2');
     executes(watched, 'r1', a, ['r0', 'r1', 'r2']);
@@ -251,13 +253,13 @@ describe('the checker', () => {
     expect(watched.see('r2', tick, [{ type: 'commit', entries }])).toBe('agreement');
   });
 
-  it('finds entries that leave one out', () => {
+  it('detects a gap in the log entries passed to the store', () => {
     const watched = new Watched();
     const entries = [{ index: 2, reign: 0, command: null }];
     expect(watched.see('r1', tick, [{ type: 'commit', entries }])).toBe('executed-in-order');
   });
 
-  it('finds what is executed tentatively without a certificate', () => {
+  it('detects tentative execution without a durable certificate', () => {
     const watched = new Watched();
     watched.commits(a, 'r0');
     const state = watched.state('r1');
@@ -283,7 +285,7 @@ describe('the checker', () => {
     proof: signers.map((signer) => signed(signer, 'checkpoint', checkpoint)),
   });
 
-  it('finds a checkpoint that too few make stable, and a state that too few prove', () => {
+  it('detects a stable checkpoint or an installed state with too few signatures', () => {
     const watched = new Watched();
     expect(watched.writes('r1', 'stable', provenBy('r1', 'r2', 'r2'))).toBe('stable-needs-quorum');
     expect(watched.writes('r1', 'stable', provenBy('r1', 'r2', 'r3'))).toBeNull();
@@ -295,7 +297,7 @@ describe('the checker', () => {
     expect(watched.see('r3', tick, [install])).toBeNull();
   });
 
-  it('finds a checkpoint before its snapshot is durable, and one that differs from another’s', () => {
+  it('detects a CHECKPOINT sent before its snapshot is durable, and one that differs between replicas', () => {
     const watched = new Watched();
     const states = (node: string, digest: string): string | null =>
       watched.says(node, {
@@ -312,7 +314,7 @@ describe('the checker', () => {
     expect(states('r2', 'e'.repeat(64))).toBe('equal-checkpoints');
   });
 
-  it('asks nothing of who lies', () => {
+  it('ignores Byzantine replicas', () => {
     const watched = new Watched();
     watched.checker.lies('r3');
     watched.state('r3').stable = { ...nothingStable, sequence: 3 };
@@ -320,7 +322,7 @@ describe('the checker', () => {
     expect(watched.accepts('r3', b)).toBeNull();
   });
 
-  it('finds who is still behind a checkpoint once all should be well', () => {
+  it('detects a replica that is still behind a stable checkpoint at quiescence', () => {
     const watched = new Watched();
     expect(watched.checker.atQuiescence(voters)).toBeNull();
     watched.state('r0').stable = { sequence: 4, digest: 'a'.repeat(64), proof: [] };

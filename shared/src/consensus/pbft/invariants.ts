@@ -47,20 +47,23 @@ import type { BegunView, PbftState } from './state.js';
 
 type Send = Extract<Effect<PbftMessage>, { type: 'send' }>;
 
-/** At one sequence number. */
+/** What the checker has observed at one sequence number, across all correct replicas. */
 type Place = {
-  /** By view: what prepared there, and who holds the certificate durably. */
+  /** For each view, the digest that prepared and the replicas that have persisted its certificate. */
   readonly prepared: Map<Reign, { readonly digest: Digest; readonly holders: Set<NodeId> }>;
-  /** What was accepted in the latest view. */
+  /** The pre-prepare that was accepted in the highest view. */
   accepted: { readonly view: Reign; readonly digest: Digest; readonly node: NodeId } | null;
-  /** Prepared at a quorum, or executed: in this view for the first time. */
+  /** The digest that prepared at a quorum or was executed, and the earliest view in which that happened. */
   committed: { readonly view: Reign; readonly digest: Digest } | null;
   executed: { readonly digest: Digest; readonly firstIndex: number; readonly entries: number } | null;
-  /** The checkpoint that honest replicas state. */
+  /** The checkpoint digest that correct replicas have announced. */
   checkpoint: Digest | null;
 };
 
-/** Watches honest replicas: who is known to lie is not shown to it. Costs what a step touches. */
+/**
+ * Checks PBFT's invariants after every step of a correct replica, and ignores Byzantine replicas. The cost of
+ * a check is proportional to what the step changed.
+ */
 export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
   readonly rules: readonly Rule[] = rules;
   readonly #group: JudgedGroup;
@@ -99,7 +102,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
 
   afterCrash(node: NodeId): void {
     const memory = this.#nodes.get(node);
-    // A write under way may reach the disk or not: the next start's image tells.
+    // A pending write may or may not survive the crash. The disk contents at the next start show which.
     if (memory !== undefined) memory.mirror.pending.length = 0;
   }
 
@@ -110,13 +113,16 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
       for (const { holders } of prepared.values()) holders.delete(node);
   }
 
-  /** 4.3, 4.6.2: who is behind is told of the checkpoint, with its proof, and gets the state. */
+  /**
+   * Checks that every remaining replica has caught up to the highest stable checkpoint (sections 4.3 and
+   * 4.6.2).
+   */
   atQuiescence(remaining: readonly NodeId[]): Violation | null {
     const low = Math.max(0, ...remaining.map((node) => this.#nodes.get(node)?.low ?? 0));
     for (const node of remaining) {
       const executed = this.#nodes.get(node)?.executed ?? low;
       if (executed < low)
-        return { rule: 'catches-up', node, why: `is at ${executed}, and ${low} is stable elsewhere` };
+        return { rule: 'catches-up', node, why: `has executed only up to ${executed}, but checkpoint ${low} is stable on another replica` };
     }
     return null;
   }
@@ -141,21 +147,23 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
   }
 
   #checkState(memory: NodeMemory, { view, stable, slots }: PbftState): Found | null {
-    if (view < memory.view) return ['view-never-back', `from view ${memory.view} to ${view}`];
+    if (view < memory.view) return ['view-never-back', `view decreased from ${memory.view} to ${view}`];
     const { sequence: low } = stable;
-    if (low < memory.low) return ['watermarks', `the low watermark falls from ${memory.low} to ${low}`];
+    if (low < memory.low) return ['watermarks', `the low watermark decreased from ${memory.low} to ${low}`];
     if (low % this.#interval !== 0)
-      return ['watermarks', `the low watermark is ${low}, where no checkpoint is due`];
+      return ['watermarks', `the low watermark ${low} is not a multiple of the checkpoint interval`];
     const places = Object.keys(slots);
     const [first, last] = [Number(places[0] ?? low + 1), Number(places.at(-1) ?? low + 1)];
     if (first > low && last <= low + this.#window) return null;
     return [
       'watermarks',
-      `holds ${first} to ${last} between the watermarks ${low} and ${low + this.#window}`,
+      `holds slots ${first} to ${last}, but the watermarks are ${low} and ${low + this.#window}`,
     ];
   }
 
-  /** What has become durable can be told to others, and never be unsaid. */
+  /**
+   * Checks a value that has just become durable. From then on the replica may send it and cannot retract it.
+   */
   #checkDurable(node: NodeId, memory: NodeMemory, key: string, value: unknown): Found | null {
     const [kind] = key.split('/');
     if (kind === 'accepted') return checkWord(memory, (value as SignedPrePrepare).body);
@@ -238,13 +246,16 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     if (sequence <= stable.sequence || sequence > stable.sequence + this.#window) {
       return [
         'watermarks',
-        `accepts ${sequence} between the watermarks ${stable.sequence} and ${stable.sequence + this.#window}`,
+        `accepts ${sequence}, but the watermarks are ${stable.sequence} and ${stable.sequence + this.#window}`,
       ];
     }
     return this.#checkSurvives(node, body, digest);
   }
 
-  /** What committed in an earlier view is all that a later one may propose. */
+  /**
+   * Checks that a proposal does not conflict with a batch that committed at the same sequence number in an
+   * earlier view.
+   */
   #checkSurvives(node: NodeId, { view, sequence }: ProposalBody, digest: Digest): Found | null {
     const place = this.#placeOf(sequence);
     if (view >= (place.accepted?.view ?? 0)) place.accepted = { view, digest, node };
@@ -268,7 +279,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
       if (!isKnown)
         return [
           'prepared-needs-quorum',
-          `prepared ${sequence} in view ${view} by a word that ${signer} has not given`,
+          `prepared ${sequence} in view ${view} with a statement that ${signer} never made`,
         ];
     }
     const known = this.#placeOf(sequence).prepared.get(view);
@@ -295,7 +306,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     if (known === null || known === stable.digest) return null;
     return [
       'equal-checkpoints',
-      `${short(stable.digest)} is stable at ${stable.sequence}, where an honest replica states ${short(known)}`,
+      `${short(stable.digest)} is stable at ${stable.sequence}, but a correct replica announced ${short(known)}`,
     ];
   }
 
@@ -312,19 +323,19 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     if (isActive && isHeld && isNext) return null;
     return [
       'tentative-needs-certificate',
-      `executes ${sequence} in view ${view} behind ${handed}, where its disk has a certificate of view ${body?.view}`,
+      `tentatively executes ${sequence} in view ${view} after ${handed}, but its persisted certificate is from view ${body?.view}`,
     ];
   }
 
   #checkInstalled(meta: StateMeta, { installing }: PbftState): Found | null {
     const checkpoint = installing?.checkpoint;
     const weak = liarsTolerated(this.#group.replicas.length) + 1;
-    const why = checkpoint === undefined ? 'proved by nothing' : proofError(this.#group, checkpoint, weak);
+    const why = checkpoint === undefined ? 'without a proof' : proofError(this.#group, checkpoint, weak);
     if (why !== null)
       return ['stable-needs-quorum', `installs the state at ${meta.sequence}, which is ${why}`];
     const known = this.#places.get(meta.sequence)?.checkpoint ?? null;
     if (known === null || known === checkpoint?.digest) return null;
-    return ['equal-checkpoints', `installs a state at ${meta.sequence} that no honest replica has`];
+    return ['equal-checkpoints', `installs a state at ${meta.sequence} that no correct replica has`];
   }
 
   #checkSend(node: NodeId, memory: NodeMemory, state: PbftState, send: Send): Found | null {
@@ -346,7 +357,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
         const { view } = message.newView.body;
         const held = valueHeldBy(memory.mirror, after, 'newView') as BegunView | null | undefined;
         if (message.newView.signer !== node || held?.newView.body.view === view) return null;
-        return ['promise-needs-disk', `says that view ${view} begins before its disk does`];
+        return ['promise-needs-disk', `sends NEW-VIEW for view ${view} before persisting it`];
       }
       case 'checkpoint':
         return this.#checkCheckpointSent(
@@ -362,7 +373,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
   #checkWordSent(memory: NodeMemory, state: PbftState, body: ProposalBody, after: WriteId): Found | null {
     const { view, sequence, digest } = body;
     if (view !== state.view || !state.isActive)
-      return ['left-view', `speaks of ${sequence} in view ${view} after it has left it for ${state.view}`];
+      return ['left-view', `sends a message for ${sequence} in view ${view} after moving to view ${state.view}`];
     const held = valueHeldBy(memory.mirror, after, this.#key('accepted', sequence)) as
       | SignedPrePrepare
       | undefined;
@@ -370,20 +381,20 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     if (said?.view === view && said.sequence === sequence && said.digest === digest) return null;
     return [
       'promise-needs-disk',
-      `says that it has accepted ${sequence} in view ${view} before its disk does`,
+      `announces that it accepted ${sequence} in view ${view} before persisting it`,
     ];
   }
 
   #checkCommitSent(memory: NodeMemory, state: PbftState, body: ProposalBody, after: WriteId): Found | null {
     const { view, sequence, digest } = body;
     if (view !== state.view || !state.isActive)
-      return ['left-view', `commits to ${sequence} in view ${view} after it has left it for ${state.view}`];
+      return ['left-view', `sends COMMIT for ${sequence} in view ${view} after moving to view ${state.view}`];
     const held = valueHeldBy(memory.mirror, after, this.#key('prepared', sequence)) as
       | PreparedCertificate
       | undefined;
     const said = held?.prePrepare.body;
     if (said?.view === view && said.sequence === sequence && said.digest === digest) return null;
-    return ['promise-needs-disk', `says that ${sequence} prepared in view ${view} before its disk does`];
+    return ['promise-needs-disk', `sends COMMIT for ${sequence} in view ${view} before persisting the certificate`];
   }
 
   #checkCheckpointSent(
@@ -393,14 +404,14 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
   ): Found | null {
     for (const { body } of checkpoints) {
       if ((stateOf(mirror)?.sequence ?? 0) < body.sequence) {
-        return ['promise-needs-disk', `states a checkpoint at ${body.sequence} before its disk has it`];
+        return ['promise-needs-disk', `announces a checkpoint at ${body.sequence} before persisting it`];
       }
       const place = this.#placeOf(body.sequence);
       place.checkpoint ??= body.digest;
       if (place.checkpoint === body.digest) continue;
       return [
         'equal-checkpoints',
-        `${node} states ${short(body.digest)} at ${body.sequence}, where another states ${short(place.checkpoint)}`,
+        `${node} announces ${short(body.digest)} at ${body.sequence}, but another replica announced ${short(place.checkpoint)}`,
       ];
     }
     return null;
@@ -408,13 +419,13 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
 
   #checkExecuted(node: NodeId, memory: NodeMemory, state: PbftState): Found | null {
     if (state.executed < memory.executed)
-      return ['executed-in-order', `from ${memory.executed} back to ${state.executed}`];
+      return ['executed-in-order', `the last executed sequence number decreased from ${memory.executed} to ${state.executed}`];
     let index = memory.handedIndex;
     for (let sequence = memory.handed + 1; sequence <= state.handed; sequence++) {
       const given = state.executing.find((each) => each.sequence === sequence);
       const certificate = state.slots[sequence]?.prepared ?? null;
       if (given === undefined || certificate === null)
-        return ['executed-in-order', `${sequence} is passed over`];
+        return ['executed-in-order', `${sequence} is skipped`];
       const found = this.#checkHanded(node, state, certificate, index + 1, given.entries);
       if (found !== null) return found;
       index += given.entries;
@@ -422,7 +433,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     if (index === state.handedIndex) return null;
     return [
       'executed-in-order',
-      `the store has entries up to ${state.handedIndex}, of which ${index} are of batches`,
+      `the store has entries up to ${state.handedIndex}, but the batches account for only ${index}`,
     ];
   }
 
@@ -455,7 +466,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
       const who = commits.map(([replica]) => replica).join(', ');
       return [
         'commit-needs-quorum',
-        `${node} executes ${sequence} of view ${view} by the commits of (${who}), and certificates at (${[...(holders ?? [])].join(', ')})`,
+        `${node} executes ${sequence} of view ${view} with commits from (${who}) and certificates at (${[...(holders ?? [])].join(', ')})`,
       ];
     }
     return this.#commit(sequence, view, digest);

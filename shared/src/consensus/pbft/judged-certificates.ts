@@ -3,10 +3,16 @@ import { nullDigest } from './digests.js';
 import type { PreparedCertificate, ProposalBody, SignedViewChange, StableCheckpoint } from './messages.js';
 import type { BegunView } from './state.js';
 
-/** The checker's own reading of section 4: nothing here is shared with the replicas, whose mistakes it is to find. */
+/**
+ * The replica group as the invariant checker sees it. The checker implements section 4 independently of the
+ * replicas, so that it does not share their bugs.
+ */
 export type JudgedGroup = { readonly replicas: readonly NodeId[]; readonly quorum: number };
 
-/** 4.2: what is wrong with a certificate that a replica takes for one, or null. */
+/**
+ * Checks a prepared certificate that a replica has accepted (section 4.2). Returns a description of the
+ * problem, or null.
+ */
 export function certificateError(
   { replicas, quorum }: JudgedGroup,
   { prePrepare, prepares }: PreparedCertificate,
@@ -14,18 +20,21 @@ export function certificateError(
   const { view, sequence, digest } = prePrepare.body;
   const primary = replicas[view % replicas.length];
   if (prePrepare.signer !== primary)
-    return `pre-prepared by ${prePrepare.signer}, where ${primary} is the primary`;
+    return `pre-prepared by ${prePrepare.signer}, but ${primary} is the primary`;
   const stray = prepares.find(
     ({ body }) => body.view !== view || body.sequence !== sequence || body.digest !== digest,
   );
-  if (stray !== undefined) return `with a prepare of ${stray.signer} for something else`;
+  if (stray !== undefined) return `with a prepare from ${stray.signer} for a different proposal`;
   const backups = new Set(prepares.map(({ signer }) => signer));
   backups.delete(prePrepare.signer);
   for (const backup of backups) if (!replicas.includes(backup)) backups.delete(backup);
-  return backups.size + 1 >= quorum ? null : `with the word of ${backups.size + 1} replicas`;
+  return backups.size + 1 >= quorum ? null : `with statements from only ${backups.size + 1} replicas`;
 }
 
-/** 4.3: what is wrong with a proof of a checkpoint, or null: a quorum makes it stable. */
+/**
+ * Checks that `needed` replicas (by default a quorum) have signed a checkpoint (section 4.3). Returns a
+ * description of the problem, or null.
+ */
 export function proofError(
   { replicas, quorum }: JudgedGroup,
   { sequence, digest, proof }: StableCheckpoint,
@@ -34,24 +43,27 @@ export function proofError(
   if (sequence === 0) return null;
   const agreeing = proof.filter(({ body }) => body.sequence === sequence && body.digest === digest);
   const signers = new Set(agreeing.map(({ signer }) => signer).filter((signer) => replicas.includes(signer)));
-  return signers.size >= needed ? null : `vouched for by ${signers.size} replicas`;
+  return signers.size >= needed ? null : `signed by only ${signers.size} replicas`;
 }
 
-/** 4.4: what is wrong with a view's beginning, by the view changes that it names, or null. */
+/**
+ * Checks a NEW-VIEW against the VIEW-CHANGE messages that it references (section 4.4). Returns a description
+ * of the problem, or null.
+ */
 export function newViewError(group: JudgedGroup, { newView, viewChanges }: BegunView): string | null {
   const { view, prePrepares } = newView.body;
   const signers = new Set(viewChanges.map(({ signer }) => signer));
-  if (signers.size < group.quorum) return `begun by the view changes of ${signers.size} replicas`;
+  if (signers.size < group.quorum) return `started with view changes from only ${signers.size} replicas`;
   for (const viewChange of viewChanges) {
     const why = viewChangeError(group, viewChange, view);
-    if (why !== null) return `begun by a view change of ${viewChange.signer} ${why}`;
+    if (why !== null) return `started with a view change from ${viewChange.signer} ${why}`;
   }
   const given = new Map(prePrepares.map(({ body }) => [body.sequence, body]));
   const minS = Math.max(...viewChanges.map(({ body }) => body.stable.sequence));
   const certificates = viewChanges.flatMap(({ body }) => body.prepared);
   const maxS = Math.max(minS, ...certificates.map(({ prePrepare }) => prePrepare.body.sequence));
   if (given.size !== maxS - minS || prePrepares.length !== given.size)
-    return `with ${prePrepares.length} pre-prepares, where ${minS + 1} to ${maxS} are demanded`;
+    return `started with ${prePrepares.length} pre-prepares, but ${minS + 1} to ${maxS} are required`;
   for (let sequence = minS + 1; sequence <= maxS; sequence++) {
     const why = demandError(certificates, given.get(sequence), view, sequence);
     if (why !== null) return why;
@@ -77,7 +89,7 @@ function demandError(
   view: Reign,
   sequence: number,
 ): string | null {
-  if (given === undefined || given.view !== view) return `without a pre-prepare for ${sequence}`;
+  if (given === undefined || given.view !== view) return `started without a pre-prepare for ${sequence}`;
   const here = certificates.filter(({ prePrepare }) => prePrepare.body.sequence === sequence);
   const newest = Math.max(-1, ...here.map(({ prePrepare }) => prePrepare.body.view));
   const demanded = here
@@ -85,5 +97,5 @@ function demandError(
     .map(({ prePrepare }) => prePrepare.body.digest);
   if (here.length === 0) demanded.push(nullDigest);
   if (demanded.includes(given.digest)) return null;
-  return `with ${given.digest.slice(0, 8)} at ${sequence}, where ${demanded[0]?.slice(0, 8)} prepared in view ${newest}`;
+  return `started with ${given.digest.slice(0, 8)} at ${sequence}, but ${demanded[0]?.slice(0, 8)} prepared in view ${newest}`;
 }

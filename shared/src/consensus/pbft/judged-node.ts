@@ -24,10 +24,10 @@ import type { PbftState } from './state.js';
 export type Found = readonly [rule: RuleName, why: string];
 type HeldView = { readonly view: Reign; readonly isActive: boolean };
 
-/** What the checker remembers of one replica, to hold what it does next against. */
+/** The checker's record of one replica's earlier state, against which its next step is checked. */
 export type NodeMemory = {
   readonly mirror: DiskMirror;
-  /** What it has durably accepted: by view and sequence number, the digest. */
+  /** The digests that the replica has durably accepted, keyed by view and sequence number. */
   readonly words: Map<string, Digest>;
   view: Reign;
   low: Sequence;
@@ -48,7 +48,7 @@ export function createMemory(): NodeMemory {
   };
 }
 
-/** Places that are remembered: many windows. */
+/** Maximum number of sequence numbers that the checker tracks. It spans many watermark windows. */
 export const placesMax = 8_192;
 
 export function beginLife(memory: NodeMemory): void {
@@ -58,12 +58,12 @@ export function beginLife(memory: NodeMemory): void {
   standAtSnapshot(memory);
 }
 
-/** What stands beside the snapshot on a node's disk. */
+/** Returns the metadata stored with the snapshot on a node's disk, if there is a snapshot. */
 export function stateOf({ snapshot }: DiskMirror): StateMeta | undefined {
   return snapshot?.meta as StateMeta | undefined;
 }
 
-/** The store has become what the snapshot on disk holds. */
+/** Resets the recorded execution progress to that of the snapshot on disk. */
 export function standAtSnapshot(memory: NodeMemory): void {
   memory.handed = stateOf(memory.mirror)?.sequence ?? 0;
   memory.handedIndex = stateOf(memory.mirror)?.index ?? 0;
@@ -82,7 +82,10 @@ export function remember(memory: NodeMemory, state: PbftState): void {
   }
 }
 
-/** Who begins a view has given its word for all that it proposes in it, with the batch or without. */
+/**
+ * Checks the pre-prepares in a primary's own NEW-VIEW for conflicts. Signing the NEW-VIEW counts as accepting
+ * all of them, even if their batches are missing.
+ */
 export function checkWords(node: NodeId, memory: NodeMemory, { signer, body }: SignedNewView): Found | null {
   let found: Found | null = null;
   if (signer === node)
@@ -101,7 +104,10 @@ export function checkWord(memory: NodeMemory, { view, sequence, digest }: Propos
   ];
 }
 
-/** 4.4: P leaves out nothing that prepared, as far as the disk knows; else what has committed could be lost. */
+/**
+ * Checks that a VIEW-CHANGE is sent only after the view is persisted, and that its set P includes every
+ * prepared certificate on disk (section 4.4). An omission could lose a committed batch.
+ */
 export function checkViewChangeSent(
   memory: NodeMemory,
   { body }: SignedViewChange,
@@ -109,7 +115,7 @@ export function checkViewChangeSent(
 ): Found | null {
   const held = valueHeldBy(memory.mirror, after, 'view') as HeldView | undefined;
   if ((held?.view ?? 0) < body.view) {
-    return ['promise-needs-disk', `says that it has left for view ${body.view} before its disk does`];
+    return ['promise-needs-disk', `sends VIEW-CHANGE for view ${body.view} before persisting the view`];
   }
   const told = new Map(body.prepared.map(({ prePrepare }) => [prePrepare.body.sequence, prePrepare.body]));
   for (const [key, value] of memory.mirror.values) {
@@ -117,7 +123,7 @@ export function checkViewChangeSent(
     const { view, sequence } = (value as PreparedCertificate).prePrepare.body;
     const isNews = sequence > body.stable.sequence && view < body.view;
     if (!isNews || (told.get(sequence)?.view ?? -1) >= view) continue;
-    return ['view-change-tells-all', `does not tell that ${sequence} prepared in view ${view}`];
+    return ['view-change-tells-all', `VIEW-CHANGE omits that ${sequence} prepared in view ${view}`];
   }
   return null;
 }
@@ -129,7 +135,7 @@ export function checkEntries(
   let next = memory.handedIndex + 1;
   for (const { index } of entries) {
     if (index !== next)
-      return ['executed-in-order', `entry ${index} is given to the store, where ${next} is due`];
+      return ['executed-in-order', `passes entry ${index} to the store, but entry ${next} is next`];
     next += 1;
   }
   return null;

@@ -1,12 +1,15 @@
 import { type NodeId, nextUint32, type RandomState, type Signed, serverInstance } from '../../core/index.js';
 import type { Digest } from './messages.js';
 
-/** A liar's own statement: its host signs it like a truth. */
+/** Builds a statement in the Byzantine node's own name. The runtime signs it like any other. */
 export function own<Body>({ self }: { readonly self: NodeId }, statement: string, body: Body): Signed<Body> {
   return { signer: self, instance: serverInstance, statement, body, signature: null };
 }
 
-/** Signed by nobody: the best that can be done without another's key. */
+/**
+ * Builds a statement in another node's name. Its signature is invalid, because the Byzantine node lacks that
+ * node's key.
+ */
 export function unsigned<Body>(signer: NodeId, statement: string, body: Body): Signed<Body> {
   return { signer, instance: serverInstance, statement, body, signature: new Uint8Array(8) };
 }

@@ -55,7 +55,7 @@ const messages: readonly PbftMessage[] = [
     },
   },
 ];
-/** So many operations of the largest size. */
+/** Builds a request with `count` operations of the maximum size. */
 function large(client: string, number: number, count: number): Request {
   const operations = Array.from({ length: count }, () => new Uint8Array(257 * 1024));
   return { ...request(client, number), body: { number, operations } };
@@ -63,9 +63,9 @@ function large(client: string, number: number, count: number): Request {
 const instanceOf = ({ type }: PbftMessage): string =>
   type === 'reply' || type === 'readReply' ? clientInstance : serverInstance;
 
-describe('messages', () => {
+describe('PBFT messages', () => {
   it.each(messages.map((message) => [message.type, message] as const))(
-    '%s is read as it is written, for its instance alone',
+    'parses %s unchanged, and rejects it with an extra field or for the wrong instance',
     (_type, message) => {
       expect(parseMessage(structuredClone(message), instanceOf(message))).toEqual(message);
       const other = instanceOf(message) === clientInstance ? serverInstance : clientInstance;
@@ -75,7 +75,7 @@ describe('messages', () => {
     },
   );
 
-  it('carry their statements, outermost first', () => {
+  it('lists the signed statements of each message type, outermost first', () => {
     const counts = Object.fromEntries(
       messages.map((message) => [message.type, signedParts(message).map(({ statement }) => statement)]),
     );
@@ -98,14 +98,14 @@ describe('messages', () => {
   });
 
   it.each([
-    ['a statement of another type', { type: 'prepare', prepare: signed('r1', 'pre-prepare', body) }],
+    ['a statement of the wrong type', { type: 'prepare', prepare: signed('r1', 'pre-prepare', body) }],
     [
-      'a request that a server made',
+      'a request signed by a server instance',
       { type: 'request', request: { ...request('a', 1), instance: serverInstance } },
     ],
-    ['no digest', { type: 'commit', ...body, digest: 'x' }],
-    ['more than a digest', { type: 'commit', ...body, digest: `${digest}d` }],
-    ['a view that is no number', { type: 'commit', ...body, view: -1 }],
+    ['an invalid digest', { type: 'commit', ...body, digest: 'x' }],
+    ['a digest that is too long', { type: 'commit', ...body, digest: `${digest}d` }],
+    ['a negative view', { type: 'commit', ...body, view: -1 }],
     ['sequence 0', { type: 'commit', ...body, sequence: 0 }],
     [
       'no operation',
@@ -118,9 +118,9 @@ describe('messages', () => {
         request: { ...request('a', 1), body: { number: 1, operations: Array(257).fill(Uint8Array.of(1)) } },
       },
     ],
-    ['a request that no pre-prepare could carry', { type: 'request', request: large('a', 1, 3) }],
+    ['a request that is too large', { type: 'request', request: large('a', 1, 3) }],
     [
-      'a batch that no frame could carry',
+      'a batch that is too large',
       { ...prePrepare('r3', 3, 7, batch), batch: Array.from({ length: 5 }, (_, i) => large('a', i, 1)) },
     ],
     ['too many requests', { ...prePrepare('r3', 3, 7, batch), batch: Array(257).fill(request('a', 1)) }],
@@ -129,12 +129,12 @@ describe('messages', () => {
       { type: 'prepare', prepare: { ...prepare('r1', body), signature: new Uint8Array(200) } },
     ],
     ['an unknown type', { type: 'prePrepared' }],
-    ['nothing', null],
-  ])('with %s are refused', (_what, message) => {
+    ['a null body', null],
+  ])('rejects a message with %s', (_what, message) => {
     expect(() => parseMessage(message, serverInstance)).toThrow(MessageError);
   });
 
-  it('are taken up to their bounds', () => {
+  it('accepts signatures, requests and batches exactly up to their size limits', () => {
     const sized = (...sizes: readonly number[]): Request => ({
       ...request('a', 1),
       body: { number: 1, operations: sizes.map((size) => new Uint8Array(size)) },
@@ -166,7 +166,7 @@ describe('messages', () => {
     expect(batches.map((each) => isTaken({ type: 'batch', batch: each }))).toEqual([true, false]);
   });
 
-  it('fit into a frame, the largest view change of sixteen replicas too', () => {
+  it('fits the largest VIEW-CHANGE of sixteen replicas into one frame', () => {
     const long = 'x'.repeat(26);
     const seal = <Body>(statement: string, what: Body) => ({
       ...signed(long, statement, what),
@@ -180,11 +180,11 @@ describe('messages', () => {
     const largest = seal('view-change', { view: 2 ** 40, stable: nothingStable, prepared });
     const message: PbftMessage = { type: 'viewChange', viewChange: largest };
     expect(encodeValue(message).length).toBeLessThan(frameBytesMax);
-    // With the statements of its checkpoint, which none of these is, it holds as many as any may.
+    // With the 11 statements of a checkpoint proof, which this message omits, it reaches the signature limit.
     expect(signedParts(message).length + 11).toBe(signaturesMax(16, { window: windowMax }));
   });
 
-  it('of equal view changes have equal digests, whoever’s signatures are in them', () => {
+  it('gives equal view changes the same digest regardless of their signatures', () => {
     const [certified] = asked.body.prepared;
     const sealed = {
       ...asked,
@@ -205,7 +205,7 @@ describe('messages', () => {
     expect(viewChangeDigest(sealed)).toBe(viewChangeDigest(asked));
   });
 
-  it('of view changes that differ in anything else have digests of their own, by which a NEW-VIEW names them', () => {
+  it('gives view changes different digests if they differ in anything but signatures', () => {
     const other = 'e'.repeat(64);
     const proofOf = (signer: string, stated: string) => [
       signed(signer, 'checkpoint', { sequence: 4, digest: stated }),

@@ -1,38 +1,56 @@
 import { byzantineQuorum, type Index, type NodeId, type Reign, type Signed } from '../../core/index.js';
 
-/** A sequence number: the place of a batch in the order, from 1; 0 means "before the first". */
+/** The position of a batch in the total order, starting at 1. Zero means "before the first batch". */
 export type Sequence = number;
-/** SHA-256 in hexadecimal. */
+/** A SHA-256 hash in hexadecimal. */
 export type Digest = string;
 
 /**
- * REQUEST (4.2): what one client asks in one go, in this order. `number` is the paper's timestamp: it rises with each
- * request of a client, over all its lives. Signed once, however many operations there are.
+ * The body of a REQUEST (section 4.2): one or more operations of a client, in order, under a single
+ * signature. `number` is the paper's timestamp. It increases with each request of the client, including
+ * across restarts.
  */
 export type RequestBody = { readonly number: number; readonly operations: readonly Uint8Array[] };
 export type Request = Signed<RequestBody>;
-/** What is ordered at one sequence number; empty for the null request (4.4), which changes nothing. */
+/**
+ * The requests that are ordered at one sequence number. An empty batch is the null request (section 4.4),
+ * which is a no-op.
+ */
 export type Batch = readonly Request[];
 
-/** The null request's. */
+/** The empty batch that represents the null request. */
 export const nullBatch: Batch = [];
 
-/** What PRE-PREPARE and PREPARE say: this batch, by its digest, at this sequence number in this view (4.2). */
+/**
+ * The body of a PRE-PREPARE or PREPARE. It assigns the batch with this digest to a sequence number in a view
+ * (section 4.2).
+ */
 export type ProposalBody = { readonly view: Reign; readonly sequence: Sequence; readonly digest: Digest };
 export type SignedPrePrepare = Signed<ProposalBody>;
 export type SignedPrepare = Signed<ProposalBody>;
-/** CHECKPOINT (4.3): the digest covers the store and what else is state, after the execution of `sequence`. */
+/**
+ * The body of a CHECKPOINT (section 4.3). The digest covers the store and the replica's metadata after
+ * executing `sequence`.
+ */
 export type CheckpointBody = { readonly sequence: Sequence; readonly digest: Digest };
 export type SignedCheckpoint = Signed<CheckpointBody>;
 
-/** Proves that a batch prepared (the P_m of 4.4): the primary's pre-prepare, and as many prepares of backups as make a quorum with it. */
+/**
+ * Proof that a batch prepared (P_m in section 4.4): the primary's pre-prepare and enough prepares from
+ * backups to form a quorum with it.
+ */
 export type PreparedCertificate = {
   readonly prePrepare: SignedPrePrepare;
   readonly prepares: readonly SignedPrepare[];
 };
-/** The last stable checkpoint, and the quorum's statements that prove it; none for 0, where everything begins. */
+/**
+ * A stable checkpoint with the quorum of statements that proves it. The initial checkpoint, at sequence
+ * number 0, has an empty proof.
+ */
 export type StableCheckpoint = CheckpointBody & { readonly proof: readonly SignedCheckpoint[] };
-/** VIEW-CHANGE (4.4): `stable` with its proof is n and C, `prepared` is P. */
+/**
+ * The body of a VIEW-CHANGE (section 4.4). `stable` is the paper's n and C, and `prepared` is the paper's P.
+ */
 export type ViewChangeBody = {
   readonly view: Reign;
   readonly stable: StableCheckpoint;
@@ -40,8 +58,9 @@ export type ViewChangeBody = {
 };
 export type SignedViewChange = Signed<ViewChangeBody>;
 /**
- * NEW-VIEW (4.4): `viewChanges` is V, each by its signer and the digest of what it says, since all of V in one message
- * would outgrow a frame; the statements themselves come before it. `prePrepares` is O.
+ * The body of a NEW-VIEW (section 4.4). `prePrepares` is the paper's O. `viewChanges` is the paper's V,
+ * listed by signer and digest because the full messages would not fit into one frame. The primary sends those
+ * messages just before the NEW-VIEW.
  */
 export type NewViewBody = {
   readonly view: Reign;
@@ -50,32 +69,41 @@ export type NewViewBody = {
 };
 export type SignedNewView = Signed<NewViewBody>;
 
-/** Whose request of which number. */
+/** Identifies a request by its client and request number. */
 export type RequestName = { readonly client: NodeId; readonly number: number };
 
 export type RequestMessage = { readonly type: 'request'; readonly request: Request };
-/** The batch goes beside the statement, which names it by its digest; so certificates stay small. */
+/**
+ * A PRE-PREPARE with its batch. The signed statement contains only the batch's digest, which keeps
+ * certificates small.
+ */
 export type PrePrepareMessage = {
   readonly type: 'prePrepare';
   readonly prePrepare: SignedPrePrepare;
   readonly batch: Batch;
 };
 export type PrepareMessage = { readonly type: 'prepare'; readonly prepare: SignedPrepare };
-/** Unsigned: nobody shows it to a third party, and the channel says whose it is. */
+/** A COMMIT. It is unsigned, because it is never forwarded and the channel authenticates its sender. */
 export type CommitMessage = { readonly type: 'commit' } & ProposalBody;
 /**
- * Results of some of a request's operations, by their places in it, from 0. Without any it says that the client's session has news. Unsigned, as
- * `CommitMessage` is.
+ * A REPLY with the results of some of a request's operations, each identified by its zero-based position. A
+ * reply without results announces pending watch events. Like `CommitMessage`, it is unsigned.
  */
 export type ReplyMessage = {
   readonly type: 'reply';
   readonly view: Reign;
   readonly number: number;
-  /** It has prepared and not committed yet: it may still be undone (5.1.2). */
+  /**
+   * True if the request has prepared but not committed, so its execution may still be rolled back (section
+   * 5.1.2).
+   */
   readonly tentative: boolean;
   readonly results: readonly { readonly at: number; readonly result: Uint8Array }[];
 };
-/** Asks every replica what its own store holds (5.1.3); a quorum of equal answers is one. */
+/**
+ * A read-only request, which each replica answers from its own store (section 5.1.3). The client needs a
+ * quorum of matching replies.
+ */
 export type ReadMessage = { readonly type: 'read'; readonly number: number; readonly operation: Uint8Array };
 export type ReadReplyMessage = {
   readonly type: 'readReply';
@@ -83,47 +111,68 @@ export type ReadReplyMessage = {
   readonly number: number;
   readonly result: Uint8Array;
 };
-/** One statement, or the quorum of them that makes a checkpoint stable. */
+/** Carries either one CHECKPOINT statement or the quorum of statements that proves a stable checkpoint. */
 export type CheckpointMessage = {
   readonly type: 'checkpoint';
   readonly checkpoints: readonly SignedCheckpoint[];
 };
 export type ViewChangeMessage = { readonly type: 'viewChange'; readonly viewChange: SignedViewChange };
 export type NewViewMessage = { readonly type: 'newView'; readonly newView: SignedNewView };
-/** Batches that somebody lacks: their digests prove them. */
+/**
+ * Supplies a batch that the receiver is missing. The receiver verifies it against the digest that it already
+ * has.
+ */
 export type BatchMessage = { readonly type: 'batch'; readonly batch: Batch };
-/** How far the sender is, so that others send what it lacks (journal version, 5.2). */
+/**
+ * Reports the sender's progress, so that other replicas can retransmit the messages it is missing (journal
+ * version of the paper, section 5.2).
+ */
 export type StatusMessage = {
   readonly type: 'status';
   readonly view: Reign;
-  /** False while it waits for the new view. */
+  /** False while the sender is waiting for a NEW-VIEW. */
   readonly isActive: boolean;
   readonly stable: Sequence;
   readonly executed: Sequence;
-  /** The first sequence number that has not committed in this view here, though it may have been executed in an earlier one. */
+  /**
+   * The first sequence number that the sender has not committed in this view. It may have executed it in an
+   * earlier view.
+   */
   readonly open: Sequence;
-  /** Of the sequence numbers from `open` on: 0 nothing, 1 pre-prepared, 2 prepared, 3 committed. */
+  /**
+   * The phase of each sequence number from `open` onwards: 0 unknown, 1 pre-prepared, 2 prepared, 3
+   * committed.
+   */
   readonly phases: readonly number[];
-  /** Batches that it knows by digest alone. */
+  /** The digests of batches that the sender needs but does not have. */
   readonly missing: readonly Digest[];
-  /** While it waits for the new view: whose view changes for it are here. */
+  /** During a view change, the replicas whose VIEW-CHANGE for this view the sender has received. */
   readonly viewChanges: readonly NodeId[];
 };
-/** Asks for the state at a stable checkpoint of this sequence number or a later one (4.6.2). */
+/** Requests a state transfer for the checkpoint at this sequence number or a later one (section 4.6.2). */
 export type FetchMessage = { readonly type: 'fetch'; readonly sequence: Sequence };
-/** Comes with a snapshot of the store: what else the checkpoint's digest covers, and the checkpoint's proof. */
+/**
+ * Accompanies a snapshot in a state transfer. It carries the checkpoint's proof and the metadata that the
+ * checkpoint's digest also covers.
+ */
 export type StateMessage = {
   readonly type: 'state';
   readonly checkpoint: StableCheckpoint;
   readonly meta: StateMeta;
 };
-/** What is state beside the store, and where the store stands. */
+/**
+ * The replicated state outside the store: the last executed sequence number, its log index, and each client's
+ * latest request.
+ */
 export type StateMeta = {
   readonly sequence: Sequence;
   readonly index: Index;
   readonly newest: readonly NewestRequest[];
 };
-/** The newest request of a client that was executed (the paper's last timestamp, 4.1): none that is older is carried out any more. */
+/**
+ * The number of a client's latest executed request (the paper's last timestamp, section 4.1). Older requests
+ * from that client are no longer executed.
+ */
 export type NewestRequest = { readonly client: NodeId; readonly number: number };
 
 export type PbftMessage =
@@ -142,28 +191,43 @@ export type PbftMessage =
   | FetchMessage
   | StateMessage;
 
-/** The replicas of a run at most: certificates grow with their number, and a view change must fit into a frame. */
+/**
+ * Maximum number of replicas. Certificates grow with the number of replicas, and a VIEW-CHANGE must fit into
+ * one frame.
+ */
 export const votersMax = 16;
-/** Operations in one request, and their bytes unless a single one is larger. */
+/**
+ * Maximum number of operations in one request. The client also stops adding operations at
+ * `requestBytesTarget` bytes, although a single operation may be larger.
+ */
 export const operationsPerRequestMax = 256;
 export const requestBytesMax = 128 * 1024;
-/** What nobody takes more of: a request, and a batch, must go into frames whole, with all that is around them. */
+/**
+ * Hard limits on the operation bytes in a request and in a batch. Each must fit into one frame together with
+ * its envelope.
+ */
 export const operationBytesOfRequestMax = 512 * 1024;
 export const operationBytesOfBatchMax = 1024 * 1024;
-/** Requests of one client that wait at a replica. An honest one has one on its way, and some that it has given up for lost. */
+/**
+ * Maximum number of pending requests that a replica keeps per client. A correct client has one in flight,
+ * plus a few that it has abandoned.
+ */
 export const requestsPerClientMax = 8;
-/** Reads of the stores that one client has on their way at once (5.1.3). */
+/** Maximum number of read-only requests that one client may have in flight (section 5.1.3). */
 export const readsPerClientMax = 64;
-/** Requests in one batch. */
+/** Maximum number of requests in one batch. */
 export const batchRequestsMax = 256;
-/** Sequence numbers between the watermarks. */
+/** Maximum number of sequence numbers between the low and high watermarks. */
 export const windowMax = 512;
-/** Clients whose newest requests are known; who has been silent longest is forgotten. */
+/**
+ * Maximum number of clients whose latest request is remembered. The least recently active client is evicted
+ * first.
+ */
 export const clientsMax = 1_024;
-/** Bytes of results in one reply, unless a single one is larger. */
+/** Maximum bytes of results in one reply. A single larger result is sent alone. */
 export const replyBytesMax = 128 * 1024;
 
-/** The signed statements inside a message, outermost first. */
+/** Returns the signed statements in a message, outermost first. */
 export function signedParts(message: PbftMessage): readonly Signed<unknown>[] {
   switch (message.type) {
     case 'request':
@@ -199,8 +263,9 @@ function viewChangeParts(viewChange: SignedViewChange): readonly Signed<unknown>
 }
 
 /**
- * Of the statements in one message: a view change proves its checkpoint, and each batch that prepared in the window, by a quorum's
- * statements each. A full batch may have more than that, where window and group are small.
+ * Returns the maximum number of signatures in one message. A VIEW-CHANGE has a quorum of them for its
+ * checkpoint and for each prepared batch in the window. With a small window and few replicas, a full batch
+ * can have more.
  */
 export function signaturesMax(voters: number, { window }: { readonly window: number }): number {
   return 1 + Math.max(byzantineQuorum(voters) * (window + 1), batchRequestsMax);

@@ -18,11 +18,11 @@ const isOf =
   ({ message }: Flight): boolean =>
     types.includes(message.type);
 
-describe('a new view', () => {
+describe('NEW-VIEW', () => {
   const [a, b]: Batch[] = [[request('a', 1)], [request('b', 1)]];
   const prepared = certificate('r0', ['r2', 'r3'], proposal(0, 1, a ?? []));
 
-  it('proposes again what prepared in the latest view, and the null request where nothing did', () => {
+  it('re-proposes the batch that prepared in the highest view, and the null request for gaps', () => {
     const later = certificate('r1', ['r2', 'r3'], proposal(1, 3, b ?? []));
     const earlier = certificate('r0', ['r2', 'r3'], proposal(0, 3, a ?? []));
     const viewChanges = [
@@ -30,7 +30,7 @@ describe('a new view', () => {
       viewChange('r1', 2, [prepared]),
       viewChange('r3', 2, [later]),
     ];
-    // In whichever order they are told.
+    // The order of the view changes does not matter.
     for (const told of [viewChanges, viewChanges.toReversed()])
       expect(demandedBy(2, told).proposals).toEqual([
         proposal(2, 1, a ?? []),
@@ -39,7 +39,10 @@ describe('a new view', () => {
       ]);
   });
 
-  /** r1, the primary of view 1, lies to the others, who have all asked for its view. */
+  /**
+   * Creates a group in which r1, the primary of view 1, is Byzantine, and r2 has received a quorum of view
+   * changes.
+   */
   const withLiar = (): { group: TestGroup; viewChanges: readonly SignedViewChange[] } => {
     const group = new TestGroup();
     group.lie('r1');
@@ -48,13 +51,13 @@ describe('a new view', () => {
     return { group, viewChanges };
   };
 
-  it('is entered as it is demanded', () => {
+  it('enters the view when the NEW-VIEW matches its view changes', () => {
     const { group, viewChanges } = withLiar();
     group.say('r1', newView('r1', 1, viewChanges), 'r2');
     expect([group.state('r2').view, group.state('r2').isActive]).toEqual([1, true]);
   });
 
-  it('makes a replica write again what it had accepted before, and count its own word then', () => {
+  it('persists a previously accepted batch again in the new view before counting its own vote', () => {
     const group = new TestGroup();
     group.lie('r1');
     const { prePrepare } = prepared;
@@ -72,12 +75,12 @@ describe('a new view', () => {
 
   it.each([
     ['drops a prepared request', []],
-    ['has another batch in its place', [proposal(1, 1, b ?? [])]],
-    ['has the null request in its place', [{ view: 1, sequence: 1, digest: nullDigest }]],
-    ['has one more', [proposal(1, 1, a ?? []), proposal(1, 2, b ?? [])]],
-    ['is about another view', [proposal(2, 1, a ?? [])]],
-    ['has it in another place', [proposal(1, 2, a ?? [])]],
-  ])('that %s is refused, and the next view asked for', (_what, proposals) => {
+    ['replaces the prepared batch with another', [proposal(1, 1, b ?? [])]],
+    ['replaces the prepared batch with the null request', [{ view: 1, sequence: 1, digest: nullDigest }]],
+    ['has an extra pre-prepare', [proposal(1, 1, a ?? []), proposal(1, 2, b ?? [])]],
+    ['has a pre-prepare for another view', [proposal(2, 1, a ?? [])]],
+    ['moves the prepared batch to another sequence number', [proposal(1, 2, a ?? [])]],
+  ])('rejects a NEW-VIEW that %s, and moves to the next view', (_what, proposals) => {
     const { group, viewChanges } = withLiar();
     group.say('r1', newView('r1', 1, viewChanges, proposals), 'r2');
     expect(group.notes).toContainEqual({
@@ -88,7 +91,7 @@ describe('a new view', () => {
     expect([group.state('r2').view, group.state('r2').isActive]).toEqual([2, false]);
   });
 
-  it('needs the view changes of a quorum, each once, and of what this replica has seen itself', () => {
+  it('requires a quorum of view changes, all of which the replica has received', () => {
     const { group, viewChanges } = withLiar();
     group.say('r1', newView('r1', 1, viewChanges.slice(0, 2)), 'r2');
     expect(group.noted('new-view-refused')).toEqual(['r2']);
@@ -106,13 +109,13 @@ describe('a new view', () => {
     expect(other.group.state('r2').isActive).toBe(false);
   });
 
-  it('of somebody who is not its primary is nobody’s', () => {
+  it('ignores a NEW-VIEW that is not signed by the view’s primary', () => {
     const { group, viewChanges } = withLiar();
     group.say('r3', newView('r3', 1, viewChanges), 'r2');
     expect(group.state('r2').isActive).toBe(false);
   });
 
-  it('is on its primary’s disk before it is said: after a restart it begins the same', () => {
+  it('persists the NEW-VIEW before sending it, and keeps the same one after a restart', () => {
     const group = new TestGroup();
     group.crash('r0');
     group.ask('client', ...backups);
@@ -136,7 +139,7 @@ describe('a new view', () => {
     expect(backups.map((id) => group.state(id).isActive)).toEqual([true, true, true]);
   });
 
-  it('is believed about batches that a replica has never had only once they come, by their digests', () => {
+  it('sends PREPARE for an unknown batch only after a batch with the right digest arrives', () => {
     const { group, viewChanges } = withLiar();
     group.say('r1', newView('r1', 1, viewChanges), 'r2');
     group.flush('r2');
@@ -149,20 +152,20 @@ describe('a new view', () => {
     expect(group.flights.filter(isOf('prepare')).map(({ from }) => from)).toEqual(['r2', 'r2', 'r2']);
   });
 
-  it('counts a view change once, whoever names it twice, and no pre-prepare of others', () => {
+  it('rejects a NEW-VIEW with a duplicate view change or with pre-prepares signed by another replica', () => {
     const { group, viewChanges } = withLiar();
     group.say('r1', newView('r1', 1, [...viewChanges, ...viewChanges.slice(0, 1)]), 'r2');
     expect(group.noted('new-view-refused')).toEqual(['r2']);
     const other = withLiar();
     const said = newView('r1', 1, other.viewChanges);
-    if (said.type !== 'newView') throw new Error('it is a new view');
+    if (said.type !== 'newView') throw new Error('expected a newView message');
     const prePrepares = said.newView.body.prePrepares.map((each) => ({ ...each, signer: 'r3' }));
     const changed = { ...said.newView, body: { ...said.newView.body, prePrepares } };
     other.group.say('r1', { type: 'newView', newView: changed }, 'r2');
     expect(other.group.noted('new-view-refused')).toEqual(['r2']);
   });
 
-  it('that is refused makes nobody leave another view than the one that it was to begin', () => {
+  it('stays in the current view after rejecting a NEW-VIEW for a later view', () => {
     const group = new TestGroup();
     group.lie('r2');
     const viewChanges = ['r0', 'r2', 'r1'].map((signer) => viewChange(signer, 2));
@@ -176,7 +179,7 @@ describe('a new view', () => {
     expect(group.state('r3')).toMatchObject({ view: 2, isActive: true });
   });
 
-  it('is left alone by who is in that view, or in a later one', () => {
+  it('ignores a NEW-VIEW for the active view or an earlier one', () => {
     const { group, viewChanges } = withLiar();
     group.say('r1', newView('r1', 1, viewChanges), 'r2');
     group.flush('r2');
@@ -188,7 +191,7 @@ describe('a new view', () => {
     expect(group.step('r2', { type: 'deliver', from: 'r0', message: first })).toEqual([]);
   });
 
-  it('begins with a quorum’s view changes, the primary’s own first, however many have come', () => {
+  it('builds the NEW-VIEW from exactly one quorum of view changes, with the primary’s own first', () => {
     const group = new TestGroup(6);
     const others = ['r2', 'r3', 'r4', 'r5'];
     group.ask('client', ...group.ids);
@@ -196,7 +199,7 @@ describe('a new view', () => {
     group.flush();
     const toPrimary = group.underWay('viewChange').filter(({ to }) => to === 'r1');
     group.flights.length = 0;
-    // It joins by the second, and begins the view once a quorum of four is together.
+    // The primary joins at the second VIEW-CHANGE, and starts the view once it has a quorum of four.
     const begun = toPrimary.map((flight) => {
       group.deliver(flight);
       return group.state('r1').begun?.viewChanges.map(({ signer }) => signer) ?? [];
@@ -204,7 +207,7 @@ describe('a new view', () => {
     expect(begun).toEqual([[], [], ['r1', 'r2', 'r3', 'r4'], ['r1', 'r2', 'r3', 'r4']]);
   });
 
-  it('begins with what a replica has said before it went on to a later view, too', () => {
+  it('uses a replica’s earlier VIEW-CHANGE even if that replica has since moved to a later view', () => {
     const group = new TestGroup();
     for (const [signer, view] of [
       ['r3', 1],
@@ -214,12 +217,12 @@ describe('a new view', () => {
       group.say(signer, { type: 'viewChange', viewChange: viewChange(signer, view) }, 'r1');
     expect(group.state('r1')).toMatchObject({ view: 1, isActive: true });
     expect(group.state('r1').begun?.viewChanges.map(({ signer }) => signer)).toEqual(['r1', 'r2', 'r3']);
-    // It has joined and begun it in one step, which writes each value once.
+    // The primary joined and started the view in one step, which writes each value once.
     group.flush('r1');
     expect(group.written('r1')).toEqual(['newView', 'view']);
   });
 
-  it('is none any more for who waits for a later one', () => {
+  it('ignores a NEW-VIEW while waiting for a later view', () => {
     const { group, viewChanges } = withLiar();
     for (const signer of ['r0', 'r3'])
       group.say(signer, { type: 'viewChange', viewChange: viewChange(signer, 3) }, 'r2');
@@ -229,7 +232,7 @@ describe('a new view', () => {
     expect(group.step('r2', { type: 'deliver', from: 'r1', message: late })).toEqual([]);
   });
 
-  it('begins nothing below the checkpoint of a replica that is further than V', () => {
+  it('ignores a NEW-VIEW’s pre-prepares below the replica’s own stable checkpoint', () => {
     const group = new TestGroup();
     group.order(4, 'r0');
     for (const id of ['r0', 'r1', 'r3']) group.lie(id);
@@ -240,7 +243,7 @@ describe('a new view', () => {
     expect(group.state('r2')).toMatchObject({ view: 1, isActive: true, slots: {}, nextSequence: 5 });
   });
 
-  it('is told of 64 requests that wait, and orders them behind what it begins with', () => {
+  it('forwards at most 64 pending requests to the new primary, and continues numbering after the NEW-VIEW', () => {
     const group = new TestGroup(4, { pipelineMax: 1 });
     for (let i = 0; i < 70; i++) group.ask(`c${i}`, 'r2');
     group.flights.length = 0;

@@ -19,15 +19,24 @@ import { batchIn, isInWindow, slotAt, slotsOf } from './slots.js';
 import { type BegunView, nothingStable, type PbftState, type Slot } from './state.js';
 import { broadcast, isPrimary, recordView, type Step, statementOf, viewTimer } from './step.js';
 
-/** The content that a NEW-VIEW must have (4.4). Its primary is not believed: every replica derives it from V. */
+/**
+ * The contents that a valid NEW-VIEW must have (section 4.4). Every replica computes them from the set V of
+ * view changes instead of trusting the primary.
+ */
 export type Demanded = {
-  /** The latest stable checkpoint in V: min-s. */
+  /** The latest stable checkpoint in V (the paper's min-s). */
   readonly stable: StableCheckpoint;
-  /** For each sequence number up to max-s: what prepared in the latest view, or the null request. */
+  /**
+   * For each sequence number up to the paper's max-s, the batch that prepared in the highest view, or the
+   * null request.
+   */
   readonly proposals: readonly ProposalBody[];
 };
 
-/** 4.4, O: computed from V by the new primary, and again by each backup. */
+/**
+ * Computes the pre-prepares of a new view (the paper's O) from its VIEW-CHANGE messages (section 4.4). The
+ * new primary and every backup run the same computation.
+ */
 export function demandedBy(view: Reign, viewChanges: readonly SignedViewChange[]): Demanded {
   let stable = nothingStable;
   const newest = new Map<number, PreparedCertificate>();
@@ -49,7 +58,10 @@ export function demandedBy(view: Reign, viewChanges: readonly SignedViewChange[]
   return { stable, proposals };
 }
 
-/** The primary of the view that this replica waits for begins it once a quorum has come to it. */
+/**
+ * Enters the pending view and broadcasts NEW-VIEW, if this replica is its primary and has a quorum of
+ * VIEW-CHANGE messages.
+ */
 export function beginViewIfAgreed(step: Step): void {
   const { state } = step;
   const { view, group, self } = state;
@@ -66,23 +78,30 @@ export function beginViewIfAgreed(step: Step): void {
     ),
   });
   enter(step, { newView, viewChanges });
-  // The new view is durable before it is sent: after a restart another V would make another view of the same number.
+  // Persist the NEW-VIEW before sending it. Otherwise a restarted primary could start the same view again
+  // from a different V.
   const after = state.durability.lastWrite;
   for (const viewChange of viewChanges) broadcast(step, { type: 'viewChange', viewChange }, after);
   broadcast(step, { type: 'newView', newView }, after);
 }
 
-/** The view change of a replica for exactly this view. */
+/** Returns a replica's VIEW-CHANGE for exactly this view, or null if there is none. */
 function viewChangeFor(state: PbftState, replica: NodeId, view: Reign): SignedViewChange | null {
   const known = state.viewChanges[replica];
   if (known?.latest.body.view === view) return known.latest;
   return known?.earlier?.body.view === view ? known.earlier : null;
 }
 
-/** What came of a NEW-VIEW: `refused` is its primary's fault, which its signature proves. */
+/**
+ * The result of processing a NEW-VIEW. `refused` means that the message is invalid, and its signature proves
+ * that the primary is faulty.
+ */
 export type NewViewVerdict = 'entered' | 'ignored' | 'incomplete' | 'refused';
 
-/** 4.4: a backup enters the view once it has found the NEW-VIEW to hold what V demands, all of it and nothing else. */
+/**
+ * Validates a NEW-VIEW at a backup, and enters the view if its pre-prepares are exactly those that follow
+ * from its view changes (section 4.4).
+ */
 export function onNewView(step: Step, newView: SignedNewView): NewViewVerdict {
   const { state } = step;
   const { view } = newView.body;
@@ -102,7 +121,10 @@ export function onNewView(step: Step, newView: SignedNewView): NewViewVerdict {
   return 'entered';
 }
 
-/** V, as far as it is known here: null while one is missing. */
+/**
+ * Looks up the VIEW-CHANGE messages that a NEW-VIEW references. Returns null if any of them has not been
+ * received.
+ */
 function viewChangesNamedBy(state: PbftState, { body }: SignedNewView): readonly SignedViewChange[] | null {
   const named: SignedViewChange[] = [];
   for (const [signer, digest] of body.viewChanges) {
@@ -133,7 +155,7 @@ function isAsDemanded(
   });
 }
 
-/** The view begins here: its pre-prepares are taken in the place of whatever earlier views had left open. */
+/** Enters a new view. The NEW-VIEW's pre-prepares replace the uncommitted proposals of earlier views. */
 function enter(step: Step, begun: BegunView): void {
   const { state } = step;
   const { body } = begun.newView;
@@ -153,7 +175,10 @@ function enter(step: Step, begun: BegunView): void {
   note(step, 'view-entered', { view: state.view, prePrepares: body.prePrepares.length });
 }
 
-/** Takes O as far as it lies above the low watermark. Answers with the requests in it, as far as they are known. */
+/**
+ * Accepts the NEW-VIEW's pre-prepares that lie between the watermarks. Returns the requests in those of their
+ * batches that are available locally.
+ */
 function takePrePrepares(step: Step, { body }: SignedNewView): Batch {
   const { state } = step;
   const requests: Batch[number][] = [];
@@ -171,12 +196,15 @@ function takePrePrepares(step: Step, { body }: SignedNewView): Batch {
   return requests;
 }
 
-/** The batch of this digest, where it is at hand: a certificate's batch was here when it prepared. */
+/**
+ * Returns the batch with this digest if the slot has it, or null. A replica always has the batch for its own
+ * prepared certificate.
+ */
 export function knownBatch(slot: Slot, digest: Digest): Batch | null {
   return digest === nullDigest ? nullBatch : batchIn(slot, digest);
 }
 
-/** Digests of batches that this replica needs before it can say anything of them. */
+/** Returns the digests of the batches that this replica must fetch before it can send a PREPARE for them. */
 export function missingBatches(state: PbftState): readonly Digest[] {
   return slotsOf(state).flatMap(({ accepted, batch }) =>
     accepted !== null && batch === null && accepted.body.view === state.view ? [accepted.body.digest] : [],

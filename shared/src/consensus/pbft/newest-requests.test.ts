@@ -3,7 +3,7 @@ import { clientsMax, type NewestRequest } from './messages.js';
 import { isNotPast } from './newest-requests.js';
 import { request } from './testing/index.js';
 
-it('a request is past once a newer one of its client has been executed; the same one is not', () => {
+it('treats a request as stale only after a newer one from the same client has been executed', () => {
   const newest: NewestRequest[] = [];
   const judged = [
     ['a', 2],
@@ -20,7 +20,7 @@ it('a request is past once a newer one of its client has been executed; the same
   ]);
 });
 
-it('who has been silent longest is forgotten beyond so many clients', () => {
+it('evicts the least recently active client when the client limit is exceeded', () => {
   const newest = Array.from({ length: clientsMax }, (_, i) => ({ client: `c${i}`, number: 1 }));
   isNotPast(newest, request('c0', 2));
   expect(newest).toHaveLength(clientsMax);

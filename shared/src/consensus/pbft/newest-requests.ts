@@ -1,9 +1,10 @@
 import { clientsMax, type NewestRequest, type Request } from './messages.js';
 
 /**
- * Whether a request is not older than the newest of its client that was executed; it is the newest from now on. Its client waits for no older
- * one (4.1), but a replica that has kept one could have it ordered again, and old openings would end the sessions that came after them. Follows from
- * what was executed before, so all replicas agree.
+ * Records a request as its client's latest and returns true, or returns false if a newer request of that
+ * client has been executed. The client no longer waits for a stale request (section 4.1), but a replica could
+ * have it ordered again, and a replayed `openSession` would end a newer session. The result depends only on
+ * executed requests, so all replicas agree.
  */
 export function isNotPast(newest: NewestRequest[], { signer: client, body }: Request): boolean {
   const at = newest.findIndex((each) => each.client === client);

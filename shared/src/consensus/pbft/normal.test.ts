@@ -7,8 +7,8 @@ const all = ['r0', 'r1', 'r2', 'r3'];
 const digestAt = (group: TestGroup, id: string, sequence = 1): string | undefined =>
   group.state(id).slots[sequence]?.accepted?.body.digest;
 
-describe('the normal case (4.2)', () => {
-  it('orders a request in three phases, and every replica executes and answers it', () => {
+describe('normal-case operation (section 4.2)', () => {
+  it('orders a request in three phases, after which every replica executes it and replies', () => {
     const group = new TestGroup();
     const asked = group.ask('client', 'r0');
     group.settle();
@@ -20,7 +20,7 @@ describe('the normal case (4.2)', () => {
     expect(new Set(all.map((id) => group.store(id).digest())).size).toBe(1);
   });
 
-  it('a pre-prepare is durable before it is sent, so that a primary that restarts does not contradict itself', () => {
+  it('persists a PRE-PREPARE before sending it, so that a restarted primary does not contradict itself', () => {
     const group = new TestGroup();
     const first = group.ask('a', 'r0');
     expect(group.underWay('prePrepare')).toEqual([]);
@@ -35,7 +35,7 @@ describe('the normal case (4.2)', () => {
     expect(group.executed()).toEqual([2, 2, 2, 2]);
   });
 
-  it('what a primary had not written when it crashed it has not said, and may replace', () => {
+  it('lets a primary reuse a sequence number whose PRE-PREPARE was not persisted before a crash', () => {
     const group = new TestGroup();
     group.ask('a', 'r0');
     group.crash('r0');
@@ -46,7 +46,7 @@ describe('the normal case (4.2)', () => {
     expect(group.executed()).toEqual([1, 1, 1, 1]);
   });
 
-  it('a backup prepares once its disk has what it accepted, and commits once its disk has the certificate', () => {
+  it('sends PREPARE only after the pre-prepare is durable, and COMMIT only after the certificate is durable', () => {
     const group = new TestGroup();
     group.lie('r0');
     group.say('r0', prePrepare('r0', 0, 1, [request('a', 1)]), 'r1', 'r2', 'r3');
@@ -60,7 +60,7 @@ describe('the normal case (4.2)', () => {
     expect(group.underWay('commit').map(({ from }) => from)).toEqual(['r1', 'r1', 'r1']);
   });
 
-  it('a backup makes no certificate before its disk has what it accepted, though others have prepared', () => {
+  it('builds no prepared certificate until its own pre-prepare is durable, even with enough prepares', () => {
     const group = new TestGroup();
     for (const id of ['r0', 'r2', 'r3']) group.lie(id);
     const batch = [request('a', 1)];
@@ -74,9 +74,9 @@ describe('the normal case (4.2)', () => {
   });
 
   it.each([
-    ['once its own certificate is on its disk', false, 1],
-    ['not at all where it has left the view meanwhile', true, 0],
-  ])('a batch that all others have committed to is executed %s', (_when, isLeft, executed) => {
+    ['is executed once the local certificate is durable', false, 1],
+    ['is not executed if the replica has left the view meanwhile', true, 0],
+  ])('a batch with commits from all other replicas %s', (_when, isLeft, executed) => {
     const group = new TestGroup();
     for (const id of ['r0', 'r2', 'r3']) group.lie(id);
     const batch = [request('a', 1)];
@@ -92,7 +92,7 @@ describe('the normal case (4.2)', () => {
     expect(group.state('r1').executed).toBe(executed);
   });
 
-  it('prepares and commits may come in any order, before their pre-prepare too', () => {
+  it('accepts prepares and commits that arrive before their pre-prepare', () => {
     const group = new TestGroup();
     group.ask('a', 'r0');
     group.flush();
@@ -110,7 +110,7 @@ describe('the normal case (4.2)', () => {
     expect(group.executed()).toEqual([1, 1, 1, 1]);
   });
 
-  it('executes in the order of sequence numbers, whatever commits first', () => {
+  it('executes batches in sequence number order even if a later one commits first', () => {
     const group = new TestGroup();
     group.ask('a', 'r0');
     group.ask('b', 'r0');
@@ -122,7 +122,7 @@ describe('the normal case (4.2)', () => {
     expect(group.state('r2').executed).toBe(2);
   });
 
-  it('gathers what waits into batches, and keeps to its pipeline', () => {
+  it('batches pending requests and respects the pipeline limit', () => {
     const group = new TestGroup(4, { requestsPerBatchMax: 3, pipelineMax: 1 });
     for (const client of ['a', 'b', 'c', 'd', 'e']) group.ask(client, 'r0');
     group.settle();
@@ -132,7 +132,7 @@ describe('the normal case (4.2)', () => {
     expect(group.executed()).toEqual([3, 3, 3, 3]);
   });
 
-  it.each([5, 6, 7, 10])('works with %i replicas and so many crashed as leave a quorum', (count) => {
+  it.each([5, 6, 7, 10])('makes progress with %i replicas only while a quorum is running', (count) => {
     const group = new TestGroup(count);
     const { quorum } = group.state('r0').group;
     for (const id of group.ids.slice(quorum)) group.crash(id);
@@ -144,7 +144,7 @@ describe('the normal case (4.2)', () => {
   });
 });
 
-describe('a liar', () => {
+describe('a Byzantine replica', () => {
   const batch = [request('a', 1)];
   const setUp = (): TestGroup => {
     const group = new TestGroup();
@@ -152,7 +152,7 @@ describe('a liar', () => {
     return group;
   };
 
-  it('as the primary can’t have two batches prepare at one sequence number', () => {
+  it('cannot get two batches prepared at one sequence number by equivocating as primary', () => {
     const group = setUp();
     group.say('r0', prePrepare('r0', 0, 1, batch), 'r1');
     group.say('r0', prePrepare('r0', 0, 1, [request('b', 1)]), 'r2', 'r3');
@@ -170,7 +170,7 @@ describe('a liar', () => {
   });
 
   it.each([
-    ['as another node', prePrepare('r2', 0, 1, batch)],
+    ['signed by a backup', prePrepare('r2', 0, 1, batch)],
     ['for another view', prePrepare('r1', 1, 1, batch)],
     [
       'below the low watermark',
@@ -184,10 +184,10 @@ describe('a liar', () => {
     ],
     ['above the high watermark', prePrepare('r0', 0, 9, batch)],
     [
-      'with another batch than its digest says',
+      'whose batch does not match its digest',
       { ...prePrepare('r0', 0, 1, batch), batch: [request('b', 1)] },
     ],
-  ])('pre-prepares %s, and nobody accepts it', (_what, message) => {
+  ])('cannot get a PRE-PREPARE %s accepted', (_what, message) => {
     const group = setUp();
     group.say('r0', message, 'r1', 'r2', 'r3');
     group.settle();
@@ -196,12 +196,12 @@ describe('a liar', () => {
   });
 
   it.each([
-    ['of the primary, whose pre-prepare counts already', prepare('r0', proposal(0, 1, batch))],
-    ['of no replica', prepare('x', proposal(0, 1, batch))],
+    ['from the primary, whose pre-prepare already counts,', prepare('r0', proposal(0, 1, batch))],
+    ['from a non-replica', prepare('x', proposal(0, 1, batch))],
     ['for another batch', prepare('r3', proposal(0, 1, [request('b', 1)]))],
     ['for another view', prepare('r3', proposal(1, 1, batch))],
     ['for another sequence number', prepare('r3', proposal(0, 2, batch))],
-  ])('a prepare %s does not count', (_what, lie) => {
+  ])('cannot make a PREPARE %s count towards the quorum', (_what, lie) => {
     const group = setUp();
     group.lie('r3');
     group.say('r0', prePrepare('r0', 0, 1, batch), 'r1', 'r2');
@@ -213,7 +213,7 @@ describe('a liar', () => {
     expect(group.state('r1').slots[1]?.prepared).not.toBeNull();
   });
 
-  it('commits as itself alone: a quorum is needed, and one says it once', () => {
+  it('cannot complete a commit quorum with repeated, mismatched or non-replica COMMIT messages', () => {
     const group = setUp();
     group.say('r0', prePrepare('r0', 0, 1, batch), 'r1', 'r2', 'r3');
     group.settle(({ to, message }) => !(to === 'r1' && message.type === 'commit'));

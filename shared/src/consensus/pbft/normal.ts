@@ -16,7 +16,10 @@ import { isAccepted, isInWindow, isPrepared, matchingPrepares, slotAt, slotsOf }
 import type { DurableMark, PbftState, Slot } from './state.js';
 import { broadcast, isPrimary, isReplica, recordValue, type Step, slotKey, statementOf } from './step.js';
 
-/** 4.2: a primary gives sequence numbers to what waits, as far as the high watermark and its pipeline let it. */
+/**
+ * At the primary, assigns sequence numbers to batches of pending requests, up to the high watermark and the
+ * pipeline limit (section 4.2).
+ */
 export function propose(step: Step): void {
   const { state } = step;
   const { options, stable } = state;
@@ -31,7 +34,8 @@ export function propose(step: Step): void {
     const prePrepare = statementOf(state, 'pre-prepare', body);
     const slot = slotAt(state, sequence);
     accept(step, slot, prePrepare, batch);
-    // Durable before it is sent: a primary that restarts in its view must not say anything else.
+    // Persist before sending, so that a primary that restarts in the same view cannot propose a different
+    // batch.
     broadcast(step, { type: 'prePrepare', prePrepare, batch }, state.durability.lastWrite);
   }
 }
@@ -51,7 +55,10 @@ function nextBatch(step: Step): Batch {
   return batch;
 }
 
-/** 4.2, the conditions under which a backup accepts a pre-prepare. It may have been passed on: the primary signed it. */
+/**
+ * Accepts a PRE-PREPARE if it meets the conditions of section 4.2. Any replica may forward it, because the
+ * primary has signed it.
+ */
 export function onPrePrepare(step: Step, { prePrepare, batch }: PrePrepareMessage): void {
   const { state } = step;
   const { view, sequence, digest } = prePrepare.body;
@@ -72,7 +79,10 @@ export function onPrePrepare(step: Step, { prePrepare, batch }: PrePrepareMessag
   accept(step, slotAt(state, sequence), prePrepare, batch);
 }
 
-/** Pre-prepares of one view that wait for its NEW-VIEW: a primary sends no more before it hears from the backups than its pipeline holds. */
+/**
+ * Maximum number of pre-prepares buffered until their view's NEW-VIEW arrives. A primary sends at most one
+ * pipeline of them before the backups respond.
+ */
 const earlyMax = 8;
 
 function isOfNextView({ view, isActive }: PbftState, of: Reign): boolean {
@@ -80,8 +90,8 @@ function isOfNextView({ view, isActive }: PbftState, of: Reign): boolean {
 }
 
 /**
- * A pre-prepare that overtakes its NEW-VIEW waits for it. Were it dropped, only the status messages would bring it again, and where as many lie as may, the
- * next view can be asked for before that, over and over.
+ * Buffers a pre-prepare that arrives before its NEW-VIEW. If it were dropped, only status messages would
+ * recover it. With f Byzantine replicas the next view change could start before that, repeatedly.
  */
 function keepEarly(state: PbftState, message: PrePrepareMessage): void {
   const { view, sequence } = message.prePrepare.body;
@@ -91,14 +101,17 @@ function keepEarly(state: PbftState, message: PrePrepareMessage): void {
   state.early = [...ofView, message].slice(-earlyMax);
 }
 
-/** Takes the pre-prepares that have waited for their view to begin. */
+/** Processes the pre-prepares that were buffered before their view started. */
 export function takeEarly(step: Step): void {
   const { early } = step.state;
   step.state.early = [];
   for (const message of early) onPrePrepare(step, message);
 }
 
-/** Takes a pre-prepare of the view in force; without its batch it waits, and no word is given for it. */
+/**
+ * Accepts a pre-prepare for the current view. If its batch is missing, the replica sends no PREPARE until the
+ * batch arrives.
+ */
 export function accept(step: Step, slot: Slot, prePrepare: SignedPrePrepare, batch: Batch | null): void {
   const { state } = step;
   slot.accepted = prePrepare;
@@ -112,10 +125,16 @@ export function accept(step: Step, slot: Slot, prePrepare: SignedPrePrepare, bat
   }
 }
 
-/** Batches that a slot keeps: a liar would have to hide its certificate through as many views to get one forgotten. */
+/**
+ * Maximum number of batches stored per slot. To get a batch evicted, a Byzantine replica would have to
+ * withhold its certificate for this many views.
+ */
 export const batchesKeptMax = 5;
 
-/** Writes a batch once: a later view that accepts it again writes its own statement alone. What prepared is never dropped. */
+/**
+ * Persists a batch unless the slot already has it, so that a later view that accepts it again only writes the
+ * pre-prepare. The batch that prepared is never evicted.
+ */
 function keepBatch(step: Step, slot: Slot, digest: Digest, batch: Batch): void {
   const { kept, prepared, sequence } = slot;
   const known = kept.find((each) => each.digest === digest);
@@ -133,7 +152,10 @@ function keepBatch(step: Step, slot: Slot, digest: Digest, batch: Batch): void {
   recordValue(step, slotKey(step.state, `batch-${place}`, sequence), { sequence, batch });
 }
 
-/** Promises what was accepted: a backup says PREPARE once a restart can't make it say anything else in this view. */
+/**
+ * Persists an accepted pre-prepare with its batch. A backup sends PREPARE only once the write is durable, so
+ * that it cannot contradict itself after a restart.
+ */
 function acceptBatch(step: Step, slot: Slot, batch: Batch): void {
   const { state } = step;
   const { accepted } = slot;
@@ -147,10 +169,13 @@ function acceptBatch(step: Step, slot: Slot, batch: Batch): void {
   broadcast(step, { type: 'prepare', prepare: slot.ownPrepare }, write);
 }
 
-/** Places that one batch fills at once: all of a step goes to disk in one write, which has an end. */
+/**
+ * Maximum number of slots that one received batch fills in a step. A step's changes go to disk in a single
+ * write of limited size.
+ */
 const filledMax = 16;
 
-/** A batch that was known by its digest alone. */
+/** Handles a batch that this replica knew only by its digest. */
 export function onBatch(step: Step, { batch }: BatchMessage): void {
   const digest = batchDigest(batch);
   const isWanted = (slot: Slot): boolean =>
@@ -158,7 +183,7 @@ export function onBatch(step: Step, { batch }: BatchMessage): void {
   for (const slot of slotsOf(step.state).filter(isWanted).slice(0, filledMax)) acceptBatch(step, slot, batch);
 }
 
-/** 4.2: prepares of backups, of this view or of a later one that this replica has yet to enter. */
+/** Records a backup's PREPARE for the current view or a later one (section 4.2). */
 export function onPrepare(step: Step, prepare: SignedPrepare): void {
   const { state } = step;
   const { signer, body } = prepare;
@@ -182,7 +207,10 @@ export function onCommit(step: Step, from: NodeId, { view, sequence, digest }: C
   commits[from] = { view, digest };
 }
 
-/** 4.2: prepared. The certificate is durable before COMMIT says so: view changes must find what may have committed. */
+/**
+ * Marks the slot as prepared once it has a quorum (section 4.2). The certificate is persisted before COMMIT
+ * is sent, because a view change must find every batch that may have committed.
+ */
 export function prepareIfAgreed(step: Step, slot: Slot): void {
   const { state } = step;
   const { accepted, batch, isAcceptedDurable } = slot;
@@ -200,7 +228,10 @@ export function prepareIfAgreed(step: Step, slot: Slot): void {
   broadcast(step, { type: 'commit', view, sequence, digest }, write);
 }
 
-/** A write is durable, and with it all before it: the own word counts now. */
+/**
+ * Handles the completion of a write and all earlier ones. This replica's own PREPARE and COMMIT votes that
+ * depended on them now count.
+ */
 export function onPersisted(step: Step, write: number): void {
   const { state } = step;
   const { durability } = state;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { encodeAnswer, encodeOperation } from '../../store/index.js';
 import { life, ready, requestsIn } from './testing/index.js';
 
-test('one replica that speaks of news without end does not have a client write without end', () => {
+test('rate-limits session renewals when one replica keeps announcing watch events', () => {
   const client = ready();
   client.propose(new Uint8Array(encodeOperation({ op: 'watch', path: '/a', of: 'value' })));
   const news = { sessionMs: 60_000, events: [] };
@@ -22,7 +22,7 @@ test('one replica that speaks of news without end does not have a client write w
   expect(renewals).toBeLessThanOrEqual(5);
 });
 
-test('a client believes an event once f + 1 replicas tell the same, and tells it once', () => {
+test('delivers a watch event exactly once, after f + 1 replicas report it', () => {
   const client = ready();
   client.propose(new Uint8Array(encodeOperation({ op: 'watch', path: '/a', of: 'value' })));
   const told = (from: string, watch: number): readonly unknown[] => {
@@ -35,13 +35,13 @@ test('a client believes an event once f + 1 replicas tell the same, and tells it
   expect(told('r2', 4)).toEqual([]);
 });
 
-test('a session whose renewal is refused is over: it is not renewed again and again', () => {
+test('stops renewing a session after a renewal is rejected', () => {
   const client = ready();
   client.propose(new Uint8Array(encodeOperation({ op: 'watch', path: '/a', of: 'value' })));
   const news = { sessionMs: 3_000, events: [] };
   for (const from of ['r0', 'r1', 'r2'])
     client.hear(from, life + 3, encodeAnswer({ kind: 'result', result: Uint8Array.of(0), news }));
-  const refused = encodeAnswer({ kind: 'bad-command', why: 'the client has had this answer' });
+  const refused = encodeAnswer({ kind: 'bad-command', why: 'the client has already acknowledged this answer' });
   let renewals = 0;
   for (let ms = 0; ms < 10_000; ms += 100) {
     const number = requestsIn(client.pass(100))[0]?.request.body.number;

@@ -12,7 +12,7 @@ const only =
   ({ message }: Flight): boolean =>
     types.includes(message.type);
 
-it('the screen shows of a client whom it takes for the primary, and what it waits for', () => {
+it('reports the primary that a client assumes and its pending operations', () => {
   const client = ready({ readOnlyOptimisation: true });
   client.read();
   for (let i = 0; i < 3; i++) client.propose();
@@ -26,8 +26,8 @@ it('the screen shows of a client whom it takes for the primary, and what it wait
   });
 });
 
-describe('what the screen shows of a replica', () => {
-  it('counts the prepares of a sequence number, the pre-prepare among them', () => {
+describe('observing a replica', () => {
+  it('counts the prepares of a slot, including the pre-prepare', () => {
     const group = new TestGroup();
     group.order(1, 'r0', only('prePrepare'));
     expect(observe(group.state('r1')).slots).toMatchObject({
@@ -39,7 +39,7 @@ describe('what the screen shows of a replica', () => {
     });
   });
 
-  it('counts its commits, and says when it is executed', () => {
+  it('counts the commits of a slot and reports when it is executed', () => {
     const group = new TestGroup();
     group.order(1, 'r0', only('prePrepare', 'prepare'));
     expect(observe(group.state('r1')).slots?.shown).toMatchObject([
@@ -53,13 +53,13 @@ describe('what the screen shows of a replica', () => {
     });
   });
 
-  it('says of what is executed tentatively that it is', () => {
+  it('reports a tentatively executed slot as tentative', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
     group.order(1, 'r0', only('prePrepare', 'prepare'));
     expect(observe(group.state('r1')).slots?.shown).toMatchObject([{ phase: 'tentative', commits: 1 }]);
   });
 
-  it('shows what a replica that waits for a view takes along, and who asks for the view', () => {
+  it('shows the prepared slots and the VIEW-CHANGE votes during a view change', () => {
     const group = new TestGroup();
     group.ask('client', ...all);
     group.settle(only('prePrepare', 'prepare'));
@@ -72,13 +72,13 @@ describe('what the screen shows of a replica', () => {
     expect(shown.slots?.shown).toMatchObject([{ sequence: 1, phase: 'prepared', reign: 0, prepares: 4 }]);
   });
 
-  it('says who leads, for who asks after every step', () => {
+  it('reports the role, view and primary of each replica', () => {
     const group = new TestGroup();
     expect(standing(group.state('r0'))).toEqual({ role: 'primary', reign: 0, leader: 'r0' });
     expect(standing(group.state('r1'))).toEqual({ role: 'backup', reign: 0, leader: 'r0' });
   });
 
-  it('begins above the stable checkpoint', () => {
+  it('shows only slots above the stable checkpoint', () => {
     const group = new TestGroup(4, { checkpointInterval: 2, window: 4 });
     group.order(3, 'r0');
     expect(observe(group.state('r1')).slots).toMatchObject({
@@ -88,7 +88,7 @@ describe('what the screen shows of a replica', () => {
     });
   });
 
-  it('tells of so many sequence numbers and no more, the first that are open among them', () => {
+  it('limits the number of slots shown, starting with the first unexecuted one', () => {
     const group = new TestGroup(4, { pipelineMax: 64, window: 64, checkpointInterval: 32 });
     for (let i = 0; i < 40; i++) group.ask(`client ${i}`, 'r0');
     group.settle(() => false);

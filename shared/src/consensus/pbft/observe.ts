@@ -14,12 +14,12 @@ import { phaseOf, slotsOf } from './slots.js';
 import type { PbftState, Slot } from './state.js';
 import { isPrimary } from './step.js';
 
-/** Of the sequence numbers that are shown so many, at most, have been executed. */
+/** Maximum number of executed sequence numbers that the UI displays. */
 const executedShownMax = 6;
-/** Digits of a digest that a person compares. */
+/** Number of hex digits of a digest that the UI displays. */
 export const shownDigits = 8;
 
-/** While a replica waits for a view it knows no primary. */
+/** Returns the replica's role, view and primary. The primary is null during a view change. */
 export function standing(state: PbftState): Standing {
   const { view, isActive, group } = state;
   return {
@@ -29,12 +29,12 @@ export function standing(state: PbftState): Standing {
   };
 }
 
-/** What the screen shows of a replica. */
+/** Returns the summary of a replica's state that the UI displays. */
 export function observe(state: PbftState): Observation {
   const { isActive, stable, executed, group, waiting } = state;
   return {
     ...standing(state),
-    // What the view of which is known; all of it has gone into the store.
+    // The displayed log covers the entries whose view is known. All of them have been passed to the store.
     firstIndex: state.reigns[0]?.[0] ?? state.handedIndex + 1,
     lastIndex: state.handedIndex,
     commitIndex: state.handedIndex,
@@ -53,7 +53,7 @@ export function observe(state: PbftState): Observation {
       committed: state.handed,
       tentative: state.tentative?.sequence ?? null,
       waiting: waiting.length,
-      // What it waits for: the view timer runs for this.
+      // Whether the view timer is running for a request or for a NEW-VIEW.
       viewTimer: state.timer,
       fetching: state.fetch?.sequence ?? null,
     },
@@ -65,7 +65,10 @@ function votesShown({ viewChanges, view, group }: PbftState): { readonly [node: 
   return Object.fromEntries(asked.map((replica) => [replica, 'yes'] as const));
 }
 
-/** The last that were executed and the first that were not: where the agreement is under way. */
+/**
+ * Describes the slots in which agreement is in progress: the last few executed ones and the first unexecuted
+ * ones.
+ */
 function slotsShown(state: PbftState): SlotsShown {
   const { stable, options, executed, group } = state;
   const shown: SlotShown[] = [];
@@ -88,8 +91,8 @@ function slotsShown(state: PbftState): SlotsShown {
 }
 
 /**
- * How far a sequence number is: counted is what agrees with its newest pre-prepare, in the view of that. A replica that has
- * left its view goes on to show what it takes along.
+ * Describes one slot, counting the votes that match its latest pre-prepare and view. During a view change it
+ * shows the certificate that the replica carries into the next view.
  */
 function slotShown(state: PbftState, slot: Slot, phase: SlotPhase): SlotShown {
   const { accepted, prepared, sequence } = slot;
@@ -109,7 +112,7 @@ function slotShown(state: PbftState, slot: Slot, phase: SlotPhase): SlotShown {
   };
 }
 
-/** As many as `matchingPrepares` names, without the list. */
+/** Counts the prepares that `matchingPrepares` would return, without allocating a list. */
 function countPrepares({ group }: PbftState, { prepares }: Slot, { view, digest }: ProposalBody): number {
   const primary = primaryOf(group, view);
   let count = 0;
@@ -120,7 +123,7 @@ function countPrepares({ group }: PbftState, { prepares }: Slot, { view, digest 
   return count;
 }
 
-/** As many as `matchingCommits` names. */
+/** Counts the commits that `matchingCommits` would return, without allocating a list. */
 function countCommits({ group }: PbftState, { commits }: Slot, { view, digest }: ProposalBody): number {
   let count = 0;
   for (const replica of group.replicas) {
@@ -130,11 +133,14 @@ function countCommits({ group }: PbftState, { commits }: Slot, { view, digest }:
   return count;
 }
 
-/** What was accepted in the view in force, or else the newest certificate: a view change takes that along, and nothing else. */
+/**
+ * Returns the proposal accepted in the current view, or else that of the latest prepared certificate, which
+ * is all that survives a view change.
+ */
 function proposalOf(state: PbftState, { accepted, prepared }: Slot): ProposalBody {
   const isOfView = accepted?.body.view === state.view;
   const proposal = isOfView || prepared === null ? accepted : prepared.prePrepare;
-  assert(proposal !== null, 'what is in a phase was proposed');
+  assert(proposal !== null, 'a slot with a phase must have a proposal');
   return proposal.body;
 }
 

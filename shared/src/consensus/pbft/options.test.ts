@@ -21,19 +21,19 @@ test('the README lists each option with its default and its range', () => {
 });
 
 test.each<[string, Partial<PbftOptions>]>([
-  ['a window that holds no second checkpoint', { checkpointInterval: 16, window: 16 }],
-  ['a window that ends between two checkpoints', { checkpointInterval: 16, window: 40 }],
-  ['a longest wait below the first', { viewTimeoutMs: 1_001, viewTimeoutMaxMs: 1_000 }],
+  ['a window smaller than two checkpoint intervals', { checkpointInterval: 16, window: 16 }],
+  ['a window that is not a multiple of the checkpoint interval', { checkpointInterval: 16, window: 40 }],
+  ['a maximum view timeout below the initial one', { viewTimeoutMs: 1_001, viewTimeoutMaxMs: 1_000 }],
   [
-    'views that end before lost messages come again',
+    'a maximum view timeout below four status intervals',
     { viewTimeoutMs: 100, viewTimeoutMaxMs: 399, statusMs: 100 },
   ],
-  ['retries that begin with more than they end with', { retryMinMs: 1_001, retryMaxMs: 1_000 }],
-])('%s is refused', (_what, given) => {
+  ['a minimum retry delay above the maximum', { retryMinMs: 1_001, retryMaxMs: 1_000 }],
+])('rejects %s', (_what, given) => {
   expect(() => parseOptions(given)).toThrow(OptionsError);
 });
 
-test('what is just allowed is taken', () => {
+test('accepts options exactly at their limits', () => {
   const given = {
     checkpointInterval: 16,
     window: 32,
@@ -46,7 +46,7 @@ test('what is just allowed is taken', () => {
   expect(parseOptions(given)).toEqual({ ...defaultOptions, ...given });
 });
 
-test('the simulator draws what is allowed, waits between messages at both ends of it', () => {
+test('samples only valid options, covering both short and long status intervals', () => {
   const random = seedRandom(1, 'options');
   const drawn = Array.from({ length: 300 }, () => drawOptions(random));
   for (const options of drawn) expect(parseOptions(options)).toEqual(options);

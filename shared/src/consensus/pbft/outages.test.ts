@@ -10,15 +10,15 @@ const without =
   ({ from, to }: Flight): boolean =>
     !ids.includes(from) && !ids.includes(to);
 
-describe('a group that loses replicas, links or messages', () => {
-  it('changes no view while two of four are left, and does once a third is back', () => {
+describe('recovery from crashes and message loss', () => {
+  it('completes no view change with two of four replicas, and completes it once a third restarts', () => {
     const group = new TestGroup();
     group.order(1, 'r0');
     group.crash('r0');
     group.crash('r1');
     group.ask('client', 'r2', 'r3');
     group.pass(20_000);
-    // Both have asked for the next view, and neither runs ahead alone.
+    // Both replicas have sent VIEW-CHANGE for view 1, and neither moves further on its own.
     expect(views(group, ['r2', 'r3'])).toEqual([
       [1, false],
       [1, false],
@@ -29,7 +29,7 @@ describe('a group that loses replicas, links or messages', () => {
     expect(backups.map((id) => group.state(id).executed)).toEqual([2, 2, 2]);
   });
 
-  it('is told a NEW-VIEW again that was lost for everybody', () => {
+  it('retransmits a NEW-VIEW that no backup received', () => {
     const group = new TestGroup(4, { viewTimeoutMs: 5_000 });
     group.crash('r0');
     group.ask('client', ...backups);
@@ -45,7 +45,7 @@ describe('a group that loses replicas, links or messages', () => {
     expect(backups.map((id) => group.state(id).executed)).toEqual([1, 1, 1]);
   });
 
-  it('goes on under a primary that lacks the checkpoint which its own view begins at', () => {
+  it('makes progress under a new primary that lacks the checkpoint its view starts from', () => {
     const group = new TestGroup();
     group.order(5, 'r0', without('r1'));
     expect(group.state('r1').executed).toBe(0);
@@ -58,19 +58,19 @@ describe('a group that loses replicas, links or messages', () => {
     expect(new Set(backups.map((id) => group.store(id).digest())).size).toBe(1);
   });
 
-  it('is led by who has yet to get the state, as far as its pipeline goes from there', () => {
+  it('lets a new primary propose up to its pipeline limit before its state transfer completes', () => {
     const group = new TestGroup(4, { pipelineMax: 2 });
     group.order(5, 'r0', without('r1'));
     group.crash('r0');
     group.ask('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
     group.settle(({ message }) => message.type !== 'fetch');
-    // The view begins with 5.
+    // The new view starts at sequence number 5.
     expect(group.state('r1')).toMatchObject({ view: 1, isActive: true, executed: 0, nextSequence: 7 });
     expect(group.state('r2').executed).toBe(6);
   });
 
-  it('takes back a replica that has missed two view changes', () => {
+  it('brings a replica that missed two view changes into the current view', () => {
     const group = new TestGroup(7);
     const others = group.ids.slice(0, 6);
     for (const view of [1, 2]) {
@@ -85,7 +85,7 @@ describe('a group that loses replicas, links or messages', () => {
     expect(group.executed()).toEqual(group.ids.map(() => 2));
   });
 
-  it('makes checkpoints stable on both sides of a view change', () => {
+  it('makes checkpoints stable before and after a view change', () => {
     const group = new TestGroup();
     group.order(4, 'r0');
     group.crash('r0');
@@ -98,9 +98,9 @@ describe('a group that loses replicas, links or messages', () => {
     );
   });
 
-  it('takes what lay above the high watermark once that has risen', () => {
+  it('recovers batches that were above the high watermark once the watermark advances', () => {
     const group = new TestGroup(4, { pipelineMax: 16 });
-    // r3 lacks the others' checkpoints, so that its window ends at 8 when theirs ends at 12.
+    // r3 misses the other replicas' checkpoints, so its window ends at 8 while theirs ends at 12.
     const toAll = ({ to, message }: Flight): boolean => to !== 'r3' || message.type !== 'checkpoint';
     group.order(9, 'r0', toAll);
     expect([group.state('r3').stable.sequence, group.state('r3').slots[9]]).toEqual([0, undefined]);
@@ -109,16 +109,16 @@ describe('a group that loses replicas, links or messages', () => {
     expect(group.noted('state-sent')).toEqual([]);
   });
 
-  it('brings a replica all of a window that it lacks at once, since no view may last long enough for more', () => {
+  it('retransmits a whole window of missed slots in response to one status message', () => {
     const group = new TestGroup(4, { checkpointInterval: 64, window: 128 });
     group.order(50, 'r0', without('r3'));
     expect(group.executed()).toEqual([50, 50, 50, 0]);
-    // The others turn to a status every eighth tick where nothing waits.
+    // An idle replica sends its status only every eighth tick.
     group.pass(9 * group.options.statusMs);
     expect(group.executed()).toEqual([50, 50, 50, 50]);
   });
 
-  it('orders a request that one backup alone knows, though its client is gone', () => {
+  it('orders a request that only one backup received, even if the client never retransmits', () => {
     const group = new TestGroup();
     group.ask('client', 'r2');
     group.settle(({ message }) => message.type !== 'request');
@@ -129,7 +129,7 @@ describe('a group that loses replicas, links or messages', () => {
   });
 });
 
-it('prepares make no certificate without their pre-prepare, however many there are', () => {
+it('builds no prepared certificate from prepares without a pre-prepare', () => {
   const group = new TestGroup();
   group.lie('r0');
   group.lie('r2');

@@ -3,7 +3,10 @@ import { nullDigest } from './digests.js';
 import type { Batch, SignedPrePrepare } from './messages.js';
 import { shownDigits } from './observe.js';
 
-/** The pre-prepares that a replica writes, with their batches. One whose batch stands on its disk already was told of in an earlier view. */
+/**
+ * Extracts the accepted pre-prepares and their batches from a replica's disk writes. It skips a pre-prepare
+ * whose batch is already on disk, because that batch was reported in an earlier view.
+ */
 export function proposalsIn(writes: readonly DiskOp[]): readonly Proposal[] {
   const values = writes.flatMap((write) => (write.kind === 'set' ? [write] : []));
   const batches = new Map<number, Batch>();

@@ -30,7 +30,7 @@ const senders: Senders<PbftMessage> = {
   state: 'server',
 };
 
-/** PBFT, as host and simulator know it. */
+/** The PBFT protocol definition that the runtime and the simulator use. */
 export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = {
   ...facts,
   instances: {
@@ -45,7 +45,7 @@ export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = 
   proposalsIn,
   bears: {
     ...facts.bears,
-    // A request takes three round trips within the time that a primary has for it (4.4).
+    // A request needs three round trips, which must fit within the view timeout (section 4.4).
     links: ({ viewTimeoutMs, statusMs }) => ({
       roundTripMs: viewTimeoutMs / 6,
       heartbeatMs: statusMs,

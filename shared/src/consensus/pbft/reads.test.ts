@@ -7,15 +7,15 @@ import { TestGroup } from './testing/index.js';
 const read = { type: 'read', number: 1, operation: encodeOperation({ op: 'get', path: '/a' }) } as const;
 const readers = (group: TestGroup): readonly string[] => group.reads.map(({ from }) => from);
 
-describe('reads of the stores (5.1.3)', () => {
-  it('are answered by every replica from what it has executed', () => {
+describe('read-only requests (section 5.1.3)', () => {
+  it('every replica answers a read from its own store', () => {
     const group = new TestGroup(4, { readOnlyOptimisation: true });
     group.order(2, 'r0');
     group.say('client', read, ...group.ids);
     expect(readers(group)).toEqual(group.ids);
   });
 
-  it('are not answered in the session of another client', () => {
+  it('ignores a read that uses another client’s session', () => {
     const group = new TestGroup(4, { readOnlyOptimisation: true });
     const envelope = {
       client: 'other',
@@ -28,7 +28,7 @@ describe('reads of the stores (5.1.3)', () => {
     expect(readers(group)).toEqual([]);
   });
 
-  it('are not answered by a restarted replica whose store stands behind what it may have executed', () => {
+  it('ignores reads after a restart until the store has caught up', () => {
     const group = new TestGroup(4, { readOnlyOptimisation: true });
     group.order(2, 'r0');
     group.crash('r1');
@@ -40,7 +40,7 @@ describe('reads of the stores (5.1.3)', () => {
     expect(readers(group)).toEqual(['r1']);
   });
 
-  it('are not answered by a replica that a view change has made undo what it had answered', () => {
+  it('ignores reads after a view change has rolled back a tentatively answered request', () => {
     const group = new TestGroup(4, { readOnlyOptimisation: true, tentativeExecution: true });
     const asked = group.ask('client', ...group.ids);
     group.settle(({ message }) => message.type !== 'commit');
@@ -56,7 +56,7 @@ describe('reads of the stores (5.1.3)', () => {
     expect(readers(group)).toEqual(group.ids);
   });
 
-  it('of one client leave room for others’, however many wait for a store that is behind', () => {
+  it('limits pending reads per client, so that one client cannot block others', () => {
     const options = parseOptions({ readOnlyOptimisation: true });
     const replica = pbftReplica.create({
       self: 'r0',
@@ -74,13 +74,13 @@ describe('reads of the stores (5.1.3)', () => {
     expect(asks('client', 1)).toEqual(['query']);
     pbftReplica.step(replica, { type: 'queried', now: 1, query: 1, index: 0, result: new Uint8Array() });
     expect(asks('flooder', 66)).toEqual(['query']);
-    // What nobody has asked, or has been told already, is nobody's.
+    // A result for an unknown or already answered query is ignored.
     expect(
       pbftReplica.step(replica, { type: 'queried', now: 1, query: 1, index: 0, result: new Uint8Array() }),
     ).toEqual([]);
   });
 
-  it('are 1,024 at once, and who is refused orders its read', () => {
+  it('drops reads when 1,024 are already pending', () => {
     const group = new TestGroup(4, { readOnlyOptimisation: true });
     const { reads } = group.state('r1');
     for (let query = -1_023; query < 0; query++) reads.push({ query, client: `c${query}`, number: 1 });
@@ -92,7 +92,7 @@ describe('reads of the stores (5.1.3)', () => {
     expect(group.notes).toEqual([{ node: 'r1', code: 'read-refused', data: { client: 'a', number: 1 } }]);
   });
 
-  it('are not answered while another state is being installed', () => {
+  it('ignores reads while a snapshot is being installed', () => {
     const group = new TestGroup(4, { readOnlyOptimisation: true });
     group.order(4, 'r0', ({ from, to }) => from !== 'r3' && to !== 'r3');
     group.say('r3', { type: 'fetch', sequence: 4 }, 'r0');
@@ -104,7 +104,7 @@ describe('reads of the stores (5.1.3)', () => {
     expect(readers(group)).toEqual(['r3']);
   });
 
-  it('are nobody’s to ask where the option is off', () => {
+  it('ignores reads when the optimisation is off', () => {
     const group = new TestGroup();
     group.order(1, 'r0');
     group.say('client', read, ...group.ids);

@@ -13,12 +13,12 @@ import {
   TestGroup,
 } from './testing/index.js';
 
-/** What a replica has promised, and rests its word on: a restart must change nothing of it. */
+/** Extracts the state on which a replica's votes depend. A restart must not change it. */
 function promisedBy({ view, isActive, begun, stable, slots, snapshot }: PbftState, self: string) {
   const taken = Object.values(slots).filter(({ accepted }) => accepted !== null);
   const places = taken.map(({ prepares, commits, ...slot }) => ({
     ...slot,
-    // That of an earlier view counts no more.
+    // A PREPARE from an earlier view no longer counts.
     prepare: prepares[self]?.body.view === view ? prepares[self] : undefined,
     commit: commits[self],
   }));
@@ -32,8 +32,8 @@ function restart(group: TestGroup, id: string): PbftState {
   return group.state(id);
 }
 
-describe('a replica that restarts', () => {
-  it.each(['r0', 'r2'])('has said what it had said, as %s', (id) => {
+describe('replica restart', () => {
+  it.each(['r0', 'r2'])('restores the votes that %s had sent', (id) => {
     const group = new TestGroup();
     group.order(5, 'r0');
     group.order(1, 'r0', ({ message }) => message.type !== 'commit');
@@ -43,15 +43,15 @@ describe('a replica that restarts', () => {
     expect(before.places.map(({ sequence }) => sequence)).toEqual([5, 6, 7]);
     const after = restart(group, id);
     expect(promisedBy(after, id)).toEqual(before);
-    // The others bring again what followed the snapshot. Readers may have seen more of it.
+    // Other replicas retransmit everything after the snapshot. Clients may already have seen later results.
     expect(after).toMatchObject({ executed: 4, handed: 4, appliedIndex: 4, handedIndex: 4 });
     expect(after).toMatchObject({ readsFrom: 6, nextSequence: 8 });
     expect(after.newest).toEqual([{ client: 'client', number: 4 }]);
   });
 
-  it('is in the view that it had entered, and lacks the batches that it had lacked', () => {
+  it('restores the current view, including slots whose batches were missing', () => {
     const group = new TestGroup();
-    // r2 never gets the first batch, which prepares at r3.
+    // r2 never receives the first batch, which prepares at r3.
     group.ask('client', 'r0');
     group.settle(
       ({ to, message }) => message.type !== 'commit' && (to !== 'r2' || message.type !== 'prePrepare'),
@@ -71,10 +71,10 @@ describe('a replica that restarts', () => {
     expect(group.state('r2').executed).toBe(2);
   });
 
-  it('has the batches that its view began with, and goes on behind what was proposed in that', () => {
+  it('restores the NEW-VIEW’s batches and continues after the last sequence number of that view', () => {
     const group = new TestGroup();
     const backups = ['r1', 'r2', 'r3'];
-    // The first prepares. The others come to r1 alone, and nobody will hear of them again.
+    // The first request prepares. The others reach only r1 and are never seen again.
     group.ask('client', 'r0');
     group.settle(({ message }) => message.type !== 'commit');
     for (let i = 0; i < 3; i++) group.ask('lost', 'r0');
@@ -95,13 +95,13 @@ describe('a replica that restarts', () => {
     expect(Object.keys(restart(group, 'r2').slots)).toEqual(['5', '6']);
   });
 
-  it('has all that lies between its watermarks', () => {
+  it('restores all slots between the watermarks', () => {
     const group = new TestGroup();
     group.order(8, 'r0', ({ message }) => message.type !== 'checkpoint');
     expect(Object.keys(restart(group, 'r1').slots)).toHaveLength(8);
   });
 
-  it('waits for the view that it had asked for', () => {
+  it('resumes a view change that was in progress', () => {
     const group = new TestGroup();
     group.order(1, 'r0');
     group.ask('client', 'r2');
@@ -111,7 +111,7 @@ describe('a replica that restarts', () => {
     expect(promisedBy(restart(group, 'r2'), 'r2')).toEqual(before);
   });
 
-  it('finds nothing in the places that were used before the last checkpoint', () => {
+  it('ignores slot data on disk from before the last stable checkpoint', () => {
     const group = new TestGroup();
     group.order(9, 'r0');
     const state = restart(group, 'r1');
@@ -120,7 +120,7 @@ describe('a replica that restarts', () => {
     expect(restart(group, 'r1')).toMatchObject({ slots: {}, readsFrom: 12, nextSequence: 13 });
   });
 
-  it('asks for the state where it is behind what it knows to be stable', () => {
+  it('starts a state transfer if it is behind its stable checkpoint', () => {
     const group = new TestGroup();
     group.order(4, 'r0', ({ from, to }: Flight) => from !== 'r3' && to !== 'r3');
     group.say('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
@@ -133,7 +133,7 @@ describe('a replica that restarts', () => {
   });
 });
 
-describe('a disk that PBFT never wrote', () => {
+describe('invalid disk contents', () => {
   const start = (values: { readonly [key: string]: unknown }): unknown => {
     const options = parseOptions({});
     const voters = ['r0', 'r1', 'r2', 'r3'];
@@ -147,20 +147,20 @@ describe('a disk that PBFT never wrote', () => {
   const kept = { sequence: 1, batch };
 
   it.each<[string, { readonly [key: string]: unknown }]>([
-    ['a view without a number', { view: { view: -1, isActive: true } }],
-    ['half a view', { view: { view: 1 } }],
-    ['a checkpoint that is none', { stable: { sequence: 4 } }],
-    ['a view that nothing has begun', { newView: {} }],
-    ['a pre-prepare of another kind', { 'accepted/1': signed('r0', 'prepare', body), 'batch-0/1': kept }],
+    ['a negative view', { view: { view: -1, isActive: true } }],
+    ['an incomplete view record', { view: { view: 1 } }],
+    ['an incomplete checkpoint', { stable: { sequence: 4 } }],
+    ['an empty NEW-VIEW record', { newView: {} }],
+    ['a prepare in place of a pre-prepare', { 'accepted/1': signed('r0', 'prepare', body), 'batch-0/1': kept }],
     ['a certificate without prepares', { 'prepared/1': { prePrepare: accepted }, 'batch-0/1': kept }],
-    ['a batch without its place', { 'batch-0/1': { batch } }],
-    ['what was accepted without its batch', { 'accepted/1': accepted }],
-    ['what prepared without its batch', { 'prepared/1': prepared }],
-  ])('is refused with %s', (_what, values) => {
+    ['a batch without a sequence number', { 'batch-0/1': { batch } }],
+    ['a pre-prepare without its batch', { 'accepted/1': accepted }],
+    ['a certificate without its batch', { 'prepared/1': prepared }],
+  ])('throws on a disk with %s', (_what, values) => {
     expect(() => start(values)).toThrow();
   });
 
-  it('is told from one that it wrote', () => {
+  it('accepts a disk with a valid pre-prepare, certificate and batch', () => {
     expect(() => start({ 'accepted/1': accepted, 'prepared/1': prepared, 'batch-4/1': kept })).not.toThrow();
   });
 });

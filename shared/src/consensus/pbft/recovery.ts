@@ -28,9 +28,9 @@ const keptSchema = v.strictObject({ sequence: whole, batch: batchSchema });
 const neverKept = { sequence: 0, batch: [] };
 
 /**
- * A restarted replica is in the view that its disk says, waits for it if it had left the one before, and has accepted and
- * prepared what it had. What was committed is volatile: it starts at the snapshot, where the store starts too, and the
- * others tell it again. Throws when the disk holds what PBFT never wrote.
+ * Restores a restarted replica from disk: its view, any view change in progress, and its accepted and
+ * prepared slots. Commits are not persisted, so execution resumes at the snapshot and other replicas
+ * retransmit the rest. Throws if the disk contents are invalid.
  */
 export function recover(state: PbftState, disk: DiskImage): void {
   const { values } = disk;
@@ -51,7 +51,7 @@ export function recover(state: PbftState, disk: DiskImage): void {
 function recoverSnapshot(state: PbftState, { snapshot }: DiskImage): void {
   if (snapshot === null) return;
   const meta = v.parse(stateMetaSchema, snapshot.meta);
-  assert(snapshot.digest !== undefined, 'the host tells what a snapshot on disk holds');
+  assert(snapshot.digest !== undefined, 'the runtime must supply the digest of a snapshot on disk');
   const digest = stateDigest(snapshot.digest, meta);
   state.snapshot = { meta, digest };
   state.handed = meta.sequence;
@@ -83,12 +83,12 @@ function recoverSlot(state: PbftState, values: DiskImage['values'], sequence: nu
   slot.isPreparedDurable = true;
   slot.commits[state.self] = { view, digest };
   slot.preparedBatch = knownBatch(slot, digest);
-  assert(slot.preparedBatch !== null, 'a certificate on disk has its batch beside it');
+  assert(slot.preparedBatch !== null, 'the batch of a persisted certificate is missing from disk');
 }
 
 function recoverAccepted(state: PbftState, slot: Slot, prePrepare: SignedPrePrepare): void {
   const batch = knownBatch(slot, prePrepare.body.digest);
-  assert(batch !== null, 'what was accepted on disk has its batch beside it');
+  assert(batch !== null, 'the batch of a persisted pre-prepare is missing from disk');
   slot.accepted = prePrepare;
   slot.batch = batch;
   slot.isAcceptedDurable = true;
@@ -97,7 +97,10 @@ function recoverAccepted(state: PbftState, slot: Slot, prePrepare: SignedPrePrep
   slot.prepares[state.self] = slot.ownPrepare;
 }
 
-/** Proposals of the NEW-VIEW whose batches were missing are not on disk: they are accepted without their batches again. */
+/**
+ * Accepts again those pre-prepares of the NEW-VIEW whose batches were missing, because they were not
+ * persisted individually.
+ */
 function recoverView(state: PbftState): void {
   for (const prePrepare of state.begun?.newView.body.prePrepares ?? []) {
     const { sequence, view } = prePrepare.body;

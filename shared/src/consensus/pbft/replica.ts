@@ -31,7 +31,7 @@ import {
   watchRequests,
 } from './view-change.js';
 
-/** A replica of PBFT: runs on each voter. */
+/** The PBFT replica process, which runs on each voter. */
 export const pbftReplica: Process<PbftState, PbftMessage, PbftOptions> = {
   create: createState,
   step,
@@ -71,7 +71,7 @@ function handle(step: Step, event: ProcessEvent<PbftMessage>): void {
       if (isReplica(state, event.peer)) send(step, event.peer, statusOf(state));
       return;
     case 'snapshotTaken':
-      assert(event.digest !== undefined, 'the host tells what a snapshot holds');
+      assert(event.digest !== undefined, 'the runtime must supply the digest of a snapshot');
       return onSnapshotTaken(step, event.digest);
     case 'snapshotInstalled':
       return onSnapshotInstalled(step);
@@ -79,7 +79,8 @@ function handle(step: Step, event: ProcessEvent<PbftMessage>): void {
       return onSnapshotRejected(step);
     case 'snapshotSent':
       return onSnapshotSent(step, event.to);
-    // Requests come through the client Process. No rule rests on clocks, and no link on being up: timers and status see to that.
+    // Requests arrive through the client process. Safety does not depend on clocks or links, and timers and
+    // status messages ensure progress.
     case 'propose':
     case 'read':
     case 'control':
@@ -94,7 +95,10 @@ function handle(step: Step, event: ProcessEvent<PbftMessage>): void {
   }
 }
 
-/** Goes on where the disk says that it was: what it had accepted may have prepared, and who waits for a view says so again. */
+/**
+ * Resumes from the recovered state: rechecks whether accepted slots have prepared, or resends VIEW-CHANGE if
+ * a view change was in progress.
+ */
 function afterStart(step: Step): void {
   const { state } = step;
   startStatusTimer(step);
@@ -128,7 +132,7 @@ function onDeliver(step: Step, from: NodeId, message: PbftMessage, snapshotDiges
     case 'fetch':
       return onFetch(step, from, message);
     case 'state':
-      // Without its snapshot it says nothing.
+      // A state message is useless without its snapshot.
       if (snapshotDigest !== undefined) onState(step, from, message, snapshotDigest);
       return;
     case 'reply':
@@ -143,6 +147,6 @@ function onTimeout(step: Step, timer: string): void {
     onStatusTimeout(step);
     return followWhoLeftAlone(step);
   }
-  assert(timer === fetchTimer, `a timer that was set: ${timer}`);
+  assert(timer === fetchTimer, `unknown timer: ${timer}`);
   return onFetchTimeout(step);
 }

@@ -3,7 +3,10 @@ import { rules } from './rules.js';
 
 const rule = (name: string) => ruleNamed(rules, name);
 
-/** Those of the rules that roles, digests and slots can show to be broken. A view binds for sure within a life. */
+/**
+ * The PBFT invariants that can be checked from the roles, digests and slots in a trace. The view is checked
+ * for monotonicity only within one incarnation.
+ */
 export const reportRules: readonly ReportRule[] = [
   { ...rule('agreement'), kind: 'applied' },
   { ...rule('one-prepared'), kind: 'prepared' },

@@ -9,8 +9,8 @@ import { prePrepare, request, TestGroup, toldInShort } from './testing/index.js'
 
 const all = ['r0', 'r1', 'r2', 'r3'];
 
-describe('requests', () => {
-  it('are answered again when they come again, and executed once', () => {
+describe('request handling', () => {
+  it('resends the cached reply for a repeated request without executing it again', () => {
     const group = new TestGroup();
     const asked = group.ask('client', 'r0');
     group.settle();
@@ -20,7 +20,7 @@ describe('requests', () => {
     expect(group.replies).toHaveLength(8);
   });
 
-  it('that a backup has lost the answer of are ordered once more, once in a view', () => {
+  it('orders an executed request again for a backup that lost the reply, at most once per view', () => {
     const group = new TestGroup();
     const asked = group.ask('client', 'r0');
     group.settle();
@@ -32,7 +32,7 @@ describe('requests', () => {
     expect(group.replies).toHaveLength(8);
   });
 
-  it('that are past are not ordered again, whoever repeats them', () => {
+  it('does not order a stale request that a replica replays', () => {
     const group = new TestGroup();
     const first = group.ask('client', 'r0');
     group.settle();
@@ -42,12 +42,12 @@ describe('requests', () => {
     expect(group.executed()).toEqual([2, 2, 2, 2]);
   });
 
-  it('that are past make no replica leave its primary, one that has restarted neither', () => {
+  it('does not start a view change for a stale request, even after a restart', () => {
     const group = new TestGroup();
     const first = group.ask('client', 'r0');
     group.settle();
     group.order(3, 'r0');
-    // It has the checkpoint, and no answer that it gave before.
+    // After the restart r3 has the checkpoint but no cached replies.
     group.crash('r3');
     group.restart('r3');
     group.pass(1_000);
@@ -58,11 +58,11 @@ describe('requests', () => {
     expect(group.ids.map((id) => group.state(id).view)).toEqual([0, 0, 0, 0]);
   });
 
-  it('of one client fill no more than its share of what waits, and the newest are in it', () => {
+  it('limits each client to its quota of pending requests and keeps the newest', () => {
     const group = new TestGroup(4, { pipelineMax: 1 });
     for (let i = 0; i < 100; i++) group.ask('flooder', 'r1');
     const numbers = group.state('r1').waiting.map(({ request }) => request.body.number);
-    // The view timer runs for the first.
+    // The first request stays because the view timer is running for it.
     expect(numbers).toEqual([1, 94, 95, 96, 97, 98, 99, 100]);
     group.say('flooder', { type: 'request', request: request('flooder', 5) }, 'r1');
     expect(group.state('r1').waiting).toHaveLength(8);
@@ -71,19 +71,19 @@ describe('requests', () => {
     expect(group.state('r1').waiting.at(-1)?.request.signer).toBe('client');
   });
 
-  it('of one client make room for a newer one by the oldest, in whichever order they came', () => {
+  it('evicts a client’s lowest-numbered pending request regardless of arrival order', () => {
     const group = new TestGroup();
     const asks = (...numbers: readonly number[]): readonly number[] => {
       for (const number of numbers) group.say('c', { type: 'request', request: request('c', number) }, 'r1');
       return group.state('r1').waiting.map((waiting) => waiting.request.body.number);
     };
     expect(asks(1, 9, 3, 4, 5, 6, 7, 8, 10)).toEqual([1, 9, 4, 5, 6, 7, 8, 10]);
-    // No timer runs for the first one any more.
+    // The view timer no longer runs for the first request.
     group.fire('r1', 'view');
     expect(asks(11)).toEqual([9, 4, 5, 6, 7, 8, 10, 11]);
   });
 
-  it('of others stay when a client goes on', () => {
+  it('keeps other clients’ pending requests when one client’s request is executed', () => {
     const group = new TestGroup();
     group.say('a', { type: 'request', request: request('a', 1) }, 'r1');
     group.flights.length = 0;
@@ -92,7 +92,7 @@ describe('requests', () => {
     expect(group.state('r1').waiting.map((waiting) => waiting.request.signer)).toEqual(['a']);
   });
 
-  it('of two clients that have the same number are two, for a new primary as well', () => {
+  it('distinguishes two clients’ requests with the same number after a view change', () => {
     const group = new TestGroup();
     const backups = ['r1', 'r2', 'r3'];
     group.say('a', { type: 'request', request: request('a', 1) }, 'r0');
@@ -104,18 +104,18 @@ describe('requests', () => {
     expect(backups.map((id) => group.state(id).executed)).toEqual([2, 2, 2]);
   });
 
-  it('that a primary had no room for, or finds long past, depose it for no client', () => {
+  it('does not let a client force a view change with requests that the primary dropped or considers stale', () => {
     const group = new TestGroup(4, { pipelineMax: 1 });
     const asks = (first: number, count: number, ...to: readonly string[]): void => {
       for (let number = first; number < first + count; number++)
         group.say('liar', { type: 'request', request: request('liar', number) }, ...to);
     };
-    // Its share of the primary's room is full when the backups pass the last one on.
+    // The client's quota at the primary is full when the backups forward its last request.
     asks(1, 9, 'r0');
     asks(10, 1, 'r1', 'r2', 'r3');
     group.pass(3_000);
     expect(group.executed()).toEqual([8, 8, 8, 8]);
-    // The backups' word of this one is lost, and then it is older than all that the primary remembers.
+    // The backups' forwarded copies of this request are lost, and it later becomes stale.
     asks(11, 1, 'r1', 'r2', 'r3');
     group.settle(({ message }) => message.type !== 'request');
     for (let number = 12; number < 30; number++) {
@@ -126,18 +126,18 @@ describe('requests', () => {
     expect(group.ids.map((id) => group.state(id).view)).toEqual([0, 0, 0, 0]);
   });
 
-  it('of many clients are refused beyond a bound', () => {
+  it('drops new requests when the pending queue is full', () => {
     const group = new TestGroup(4, { pendingRequestsMax: 128 });
     for (let i = 0; i < 150; i++) group.ask(`c${i}`, 'r2');
     expect(group.state('r2').waiting).toHaveLength(128);
     expect(group.noted('request-refused')).toHaveLength(22);
     const data = { client: 'c128', number: 129, waiting: 128 };
     expect(group.notes[0]).toEqual({ node: 'r2', code: 'request-refused', data });
-    // Its primary is not told of what this one does not wait for.
+    // The backup does not forward the requests that it dropped.
     expect(group.underWay('request')).toHaveLength(128);
   });
 
-  it('are taken from their client, or from a replica that passes them on', () => {
+  it('accepts a request only from its client or from a replica that forwards it', () => {
     const group = new TestGroup();
     group.say('stranger', { type: 'request', request: request('client', 1) }, 'r0');
     expect(group.state('r0').waiting).toEqual([]);
@@ -147,11 +147,11 @@ describe('requests', () => {
   });
 });
 
-describe('a backup', () => {
+describe('request handling at a backup', () => {
   const told = (group: TestGroup, from: string, asked: Request): readonly string[] =>
     toldInShort(group.step('r2', { type: 'deliver', from, message: { type: 'request', request: asked } }));
 
-  it('tells its primary each time that a client asks it, and not what another replica passes on', () => {
+  it('forwards a request to the primary each time its client sends it, but not when a replica does', () => {
     const group = new TestGroup();
     const passedOn = 'r0 <- request, request {a 1}';
     expect(told(group, 'r1', request('a', 1))).toEqual(['view in 1000 ms']);
@@ -160,7 +160,7 @@ describe('a backup', () => {
     expect(group.state('r2').waiting).toHaveLength(1);
   });
 
-  it('keeps what it is asked while it waits for a view, and tells the new primary then', () => {
+  it('queues requests during a view change and forwards them to the new primary', () => {
     const group = new TestGroup();
     group.ask('a', 'r1', 'r2', 'r3');
     group.fire('r2', 'view');
@@ -170,7 +170,7 @@ describe('a backup', () => {
     expect(group.executed()).toEqual([2, 2, 2, 2]);
   });
 
-  it('answers what it has executed, its client alone', () => {
+  it('resends a cached reply only when the client itself repeats the request', () => {
     const group = new TestGroup();
     const asked = group.ask('client', 'r0');
     group.settle();
@@ -181,14 +181,14 @@ describe('a backup', () => {
   });
 });
 
-/** A replica that is a group by itself: what it is asked it executes as soon as its disk has written it. */
+/** A one-replica group, which executes each request as soon as its disk write completes. */
 class Alone extends Solo<PbftState, PbftMessage> {
   constructor(options: Partial<PbftOptions> = {}) {
     super(pbftReplica, { options: parseOptions(options), voters: ['a'] });
     this.start();
   }
 
-  /** What the store is given. */
+  /** Delivers a request, completes the disk writes, and returns the resulting effects. */
   ask(client: string, number: number, operations = 1): Effect<PbftMessage>[] {
     const body = {
       number,
@@ -198,7 +198,10 @@ class Alone extends Solo<PbftState, PbftMessage> {
     return this.flush();
   }
 
-  /** What comes of the store’s word on its next entries, each of which has a result of so many bytes. */
+  /**
+   * Supplies the store's results for the next entries, one of each given size in bytes, and returns the
+   * effects.
+   */
   execute(...sizes: readonly number[]): Effect<PbftMessage>[] {
     const first = this.state.appliedIndex + 1;
     const outcomes = sizes.map((size, i) => ({ index: first + i, result: new Uint8Array(size) }));
@@ -213,8 +216,8 @@ const partsOf = (effects: readonly Effect<PbftMessage>[]): readonly (readonly nu
       : [],
   );
 
-describe('an answer', () => {
-  it('waits until the store has given all results of its batch', () => {
+describe('replies', () => {
+  it('replies only after the store has returned all results of the batch', () => {
     const replica = new Alone();
     replica.ask('c', 1, 3);
     expect(partsOf(replica.execute(1, 1))).toEqual([]);
@@ -223,7 +226,7 @@ describe('an answer', () => {
     expect(replica.state).toMatchObject({ appliedIndex: 3, executed: 1, waiting: [] });
   });
 
-  it('goes in as many messages as frames can carry', () => {
+  it('splits a large reply into messages that fit into frames', () => {
     const replica = new Alone();
     const half = replyBytesMax / 2;
     replica.ask('c', 1, 6);
@@ -237,7 +240,7 @@ describe('an answer', () => {
     expect(partsOf(replica.execute(2 * replyBytesMax, 1))).toEqual([[0], [1]]);
   });
 
-  it('holds each client’s own results, where a batch has requests of several', () => {
+  it('caches each client’s own results when a batch has requests from several clients', () => {
     const replica = new Alone({ pipelineMax: 1 });
     replica.ask('a', 1);
     for (const [client, count] of [
@@ -254,7 +257,7 @@ describe('an answer', () => {
     expect(sizes).toEqual([[10, 20], [30]]);
   });
 
-  it('is forgotten when too many bytes are kept, those of who was silent longest first', () => {
+  it('evicts the least recently active clients when the reply cache exceeds its byte limit', () => {
     const replica = new Alone();
     const megabyte = 1024 * 1024;
     const kept = (): readonly string[] => Object.keys(replica.state.replies);
@@ -276,7 +279,7 @@ describe('an answer', () => {
     expect([kept(), replica.state.replyBytes]).toEqual([['e'], 9 * megabyte]);
   });
 
-  it('is kept for so many clients', () => {
+  it('evicts the least recently active client when the reply cache exceeds its client limit', () => {
     const replica = new Alone({ checkpointInterval: 256, window: 512, requestsPerBatchMax: 1 });
     replica.state.replies['silent'] = { number: 1, results: [], bytes: 0, orderedAgainIn: -1 };
     for (let i = 1; i < clientsMax; i++)
@@ -291,7 +294,7 @@ describe('an answer', () => {
   });
 });
 
-describe('what the store is given', () => {
+describe('log entries passed to the store', () => {
   const entriesIn = (effects: readonly Effect<PbftMessage>[]): readonly unknown[] =>
     effects.flatMap((effect) =>
       effect.type === 'commit'
@@ -299,7 +302,7 @@ describe('what the store is given', () => {
         : [],
     );
 
-  it('is an entry for each operation, and for a past request one that changes nothing', () => {
+  it('creates one entry per operation, and a no-op for a stale request', () => {
     const replica = new Alone();
     expect(entriesIn(replica.ask('a', 5, 2))).toEqual([
       [1, 0, true],
@@ -323,7 +326,7 @@ describe('what the store is given', () => {
     expect(answered).toEqual([1, 2, 3]);
   });
 
-  it('is remembered by the view of each run of entries, the last 64', () => {
+  it('remembers the last 64 view boundaries in the log', () => {
     const replica = new Alone({ checkpointInterval: 256, window: 512 });
     const order = (view: number): void => {
       replica.state.view = view;

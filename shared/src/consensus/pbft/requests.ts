@@ -12,18 +12,21 @@ import {
 import type { KeptReply, PbftState, Waiting } from './state.js';
 import { isPrimary, isReplica, type Step, send, sendToClient } from './step.js';
 
-/** Bytes of answers that are kept; the client that has been silent longest is forgotten first. */
+/** Maximum total size of cached replies. The least recently active client is evicted first. */
 const replyBytesKeptMax = 8 * 1024 * 1024;
-/** Requests that a backup hands to a new primary at once. */
+/** Maximum number of pending requests that a backup forwards to a new primary at once. */
 const handedOnMax = 64;
 
-/** 4.1, 4.4: a request from its client, or one that a backup passes on to its primary. */
+/**
+ * Handles a request from its client, or one that a backup has forwarded to the primary (sections 4.1 and
+ * 4.4).
+ */
 export function onRequest(step: Step, from: NodeId, request: Request): void {
   const { state } = step;
   const { signer: client, body } = request;
   const isFromClient = from === client;
   if (!isFromClient && !isReplica(state, from)) return;
-  // Its client waits for its newest request alone, so somebody else repeats this one.
+  // A client only waits for its latest request, so this older one is a replay.
   if (body.number < newestOf(state, client)) return;
   const kept = state.replies[client];
   if (kept?.number === body.number && !isWorthOrderingAgain(state, kept, isFromClient)) {
@@ -37,14 +40,15 @@ export function onRequest(step: Step, from: NodeId, request: Request): void {
   }
 }
 
-/** The number of the client's newest request that was executed; 0 before the first. */
+/** Returns the number of the client's latest executed request, or 0 if there is none. */
 function newestOf({ newest }: PbftState, client: NodeId): number {
   return newest.find((each) => each.client === client)?.number ?? 0;
 }
 
 /**
- * A backup that asks for what was executed here has lost its answer: it was restarted, or got the state without its
- * history. Ordered once more, the store answers as the first time. Once in a view, or it could be asked for for ever.
+ * Decides whether the primary orders an executed request again, and records the decision. A backup that
+ * forwards such a request has lost its reply through a restart or a state transfer, and the store will return
+ * the original result. This is allowed once per view, to prevent endless reordering.
  */
 function isWorthOrderingAgain(state: PbftState, kept: KeptReply, isFromClient: boolean): boolean {
   if (isFromClient || !isPrimary(state) || !state.isActive || kept.orderedAgainIn >= state.view) return false;
@@ -65,9 +69,12 @@ function keepRequest(step: Step, request: Request): boolean {
 }
 
 /**
- * Within a client's share its newest requests wait: an honest one has given up the others. Were the newest refused, a client could fill its
- * share at the primary alone, and tell the backups of one more, which they would leave the primary for. The request that the view timer runs for
- * stays: a client that gives up soon, and asks anew, would else start the timer anew each time, and a silent primary would stay for ever.
+ * Makes space in a client's quota by evicting its oldest pending request, which a correct client has
+ * abandoned. Returns false if the new request is the oldest.
+ *
+ * Rejecting the newest instead would let a client fill its quota at the primary only, then send the backups
+ * one more request and force a view change. The request that the view timer runs for is never evicted,
+ * because an impatient client would keep resetting the timer and a silent primary would never be replaced.
  */
 function makeRoom(waiting: Waiting[], timed: RequestName | null, client: NodeId, number: number): boolean {
   const ofClient = waiting.filter((other) => other.request.signer === client);
@@ -83,7 +90,7 @@ export function isNamed({ request }: Waiting, { client, number }: RequestName): 
   return request.signer === client && request.body.number === number;
 }
 
-/** The requests of a batch have been executed for the time being: they are answered, and wait on. */
+/** Sends tentative replies for a tentatively executed batch. Its requests remain pending. */
 export function answerTentatively(step: Step, requests: Batch, results: readonly Uint8Array[]): void {
   let place = 0;
   for (const { signer: client, body } of requests) {
@@ -93,7 +100,10 @@ export function answerTentatively(step: Step, requests: Batch, results: readonly
   }
 }
 
-/** The requests of a batch have been executed: they wait no more, and are answered, unless they were already. */
+/**
+ * Removes an executed batch's requests from the pending list and caches their results. Replies to the clients
+ * unless tentative replies were already sent.
+ */
 export function answer(
   step: Step,
   requests: Batch,
@@ -107,7 +117,7 @@ export function answer(
     place += body.operations.length;
     const at = state.waiting.findIndex((waiting) => isNamed(waiting, { client, number: body.number }));
     if (at >= 0) state.waiting.splice(at, 1);
-    // Nobody waits for this answer, which need not even be the one that its client was given.
+    // The request is stale: its client no longer waits, and this result may differ from the original one.
     if (body.number < newestOf(state, client)) continue;
     keepReply(state, client, body.number, own);
     forgetPast(state, client);
@@ -115,7 +125,10 @@ export function answer(
   }
 }
 
-/** No replica may wait for a primary to order what is past: with an old request its client, or a replica that kept it, could depose any primary. */
+/**
+ * Drops a client's stale requests from the pending list. Otherwise a client or a replica could replay an old
+ * request to make the view timer expire and depose any primary.
+ */
 function forgetPast(state: PbftState, client: NodeId): void {
   const newest = newestOf(state, client);
   for (let at = state.waiting.length - 1; at >= 0; at--) {
@@ -130,7 +143,7 @@ function keepReply(state: PbftState, client: NodeId, number: number, results: re
   const bytes = results.reduce((sum, { length }) => sum + length, 0);
   const orderedAgainIn = before?.number === number ? before.orderedAgainIn : -1;
   state.replyBytes += bytes - (before?.bytes ?? 0);
-  // The newest last, so that who has been silent longest is first.
+  // Reinsert the key, so that the least recently active client comes first.
   delete state.replies[client];
   state.replies[client] = { number, results, bytes, orderedAgainIn };
   const clients = Object.keys(state.replies);
@@ -143,7 +156,10 @@ function keepReply(state: PbftState, client: NodeId, number: number, results: re
   }
 }
 
-/** In as many messages as the results need: one that a frame can't carry would never arrive, and be asked for for ever. */
+/**
+ * Sends results to a client, split over as many messages as needed. A reply larger than a frame would never
+ * arrive, and the client would retry forever.
+ */
 function sendReply(
   step: Step,
   client: NodeId,
@@ -168,7 +184,10 @@ function sendReply(
   flush();
 }
 
-/** A new view has begun: nothing has been proposed in it but what its NEW-VIEW demands, and its primary may not know of the rest. */
+/**
+ * On entering a view, marks only the NEW-VIEW's requests as proposed. A backup also forwards its pending
+ * requests, because the new primary may not have them.
+ */
 export function renewWaiting(step: Step, proposed: Batch): void {
   const { state } = step;
   for (const waiting of state.waiting) {

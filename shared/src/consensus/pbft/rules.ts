@@ -3,33 +3,36 @@ import { rulesOf } from '../../core/index.js';
 const sentences = {
   'one-prepared': 'In one view at most one batch prepares at a sequence number.',
   'prepared-needs-quorum':
-    'A batch prepares by the word of its primary and of backups, a quorum in all, each of which has accepted it durably.',
-  'no-contradiction': 'A replica accepts one batch at a sequence number in a view, across its crashes too.',
-  'primary-alone-proposes': 'Only the primary of a view is believed about what is proposed in it.',
+    'A batch prepares only after a quorum, including the primary, has durably accepted it.',
+  'no-contradiction': 'A replica accepts at most one batch per sequence number and view, even across crashes.',
+  'primary-alone-proposes': 'A replica accepts proposals only from the primary of their view.',
   'commit-needs-quorum':
-    'A batch is executed once a quorum has committed to it, each with a durable certificate.',
+    'A batch is executed only after a quorum has sent COMMIT, each replica with a durable certificate.',
   'tentative-needs-certificate':
-    'What is executed before it has committed has a durable certificate of the view in force, and all before it has committed.',
+    'A batch is executed tentatively only if it has a durable certificate from the current view and all earlier batches have committed.',
   'committed-survives':
-    'What has prepared at a quorum, or was executed, is all that a later view accepts at its sequence number.',
+    'Once a batch has prepared at a quorum or been executed, later views accept no other batch at its sequence number.',
   'new-view-as-demanded':
-    'A view begins with what the certificates of a quorum of view changes demand, all of it and nothing else.',
-  'view-change-tells-all': 'A view change tells everything that prepared above its stable checkpoint.',
+    'A new view starts with exactly the pre-prepares that follow from a quorum of view changes.',
+  'view-change-tells-all': 'A view change includes every batch that prepared above its stable checkpoint.',
   agreement:
     'No two replicas execute different batches at a sequence number, or at different entries of the store.',
-  'executed-in-order': 'Batches are executed one after the other, none left out and none twice.',
+  'executed-in-order': 'Batches are executed in order, without gaps or repeats.',
   'stable-needs-quorum':
-    'A checkpoint is stable by the equal statements of a quorum; a state is installed by those of f + 1.',
-  'equal-checkpoints': 'Replicas state the same at one checkpoint, and only that becomes stable.',
+    'A checkpoint is stable only with a quorum of matching statements, and a state is installed only with f + 1.',
+  'equal-checkpoints': 'Correct replicas announce the same digest for a checkpoint, and only that digest becomes stable.',
   watermarks:
-    'A replica holds and accepts sequence numbers between its watermarks alone; the low one is a checkpoint and never falls.',
-  'view-never-back': 'A replica never returns to an earlier view, across its crashes too.',
-  'left-view': 'Who has asked for a view says nothing in an earlier one any more.',
-  'catches-up': 'Once nothing is wrong any more, every replica comes to what is stable at any other.',
-  'promise-needs-disk': 'No replica says what its disk does not hold yet.',
+    'A replica holds and accepts only sequence numbers between its watermarks. The low watermark is a checkpoint and never decreases.',
+  'view-never-back': 'A replica never returns to an earlier view, even across crashes.',
+  'left-view': 'A replica that has started a view change sends no more messages for earlier views.',
+  'catches-up': 'Once faults stop, every replica reaches the latest stable checkpoint.',
+  'promise-needs-disk': 'A replica persists its state before it sends a message that depends on it.',
 } as const;
 
 export type RuleName = keyof typeof sentences;
 
-/** Section 4's properties, and those of an implementation. */
+/**
+ * The invariants that the simulator checks for PBFT: the properties of section 4 and some that are specific
+ * to this implementation.
+ */
 export const rules = rulesOf(sentences);

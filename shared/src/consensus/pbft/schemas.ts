@@ -20,13 +20,15 @@ import {
   windowMax,
 } from './messages.js';
 
-/** The largest command that options allow, in the store's envelope. */
+/** Maximum size of an operation: the largest command that the options allow, plus the store's envelope. */
 const operationBytesMax = 257 * 1024;
-/** Of a signature; the live host's take 64. */
+/** Maximum size of a signature. Real signatures have 64 bytes. */
 const signatureBytesMax = 128;
 
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(counterMax));
-/** A request's number has the client's life in its upper bits. */
+/**
+ * A request number has the client's incarnation in its upper bits, so it can exceed the usual counter limit.
+ */
 const requestNumber = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const nodeId = NodeNameSchema;
 const positive = v.pipe(whole, v.minValue(1));
@@ -91,7 +93,7 @@ export const certificateSchema = v.strictObject({
   prePrepare: prePrepareSchema,
   prepares: v.pipe(v.array(prepareSchema), v.maxLength(votersMax)),
 });
-/** Sequence 0 has no state to digest. */
+/** Schema of a stable checkpoint. The digest is empty at sequence number 0, where there is no state yet. */
 export const stableSchema = v.strictObject({
   sequence: whole,
   digest: v.union([digest, v.literal('')]),
@@ -168,12 +170,15 @@ const schemas = {
   state: v.strictObject({ type: v.literal('state'), checkpoint: stableSchema, meta: stateMetaSchema }),
 };
 
-/** What clients are sent; all else is for servers. */
+/** The message types that are sent to clients. All others are sent to replicas. */
 const forClients: readonly PbftMessage['type'][] = ['reply', 'readReply'];
 
 const parse = messageParser<PbftMessage>('PBFT', schemas);
 
-/** Checks a decoded frame's body. Throws `MessageError` with the reason when it is no message of PBFT's for that instance. */
+/**
+ * Validates a decoded message. Throws a `MessageError` with the reason if it is not a valid PBFT message for
+ * the receiving instance.
+ */
 export function parseMessage(given: unknown, to: InstanceName): PbftMessage {
   const message = parse(given);
   if (forClients.includes(message.type) === (to === clientInstance)) return message;

@@ -30,7 +30,7 @@ function asked(client: string, number: number, ...operations: readonly Uint8Arra
   };
 }
 
-/** What r1 answered last. */
+/** Returns the kinds of the results in r1's last reply. */
 function lastAnswers(group: TestGroup): readonly string[] {
   const last = group.replies.filter(({ from }) => from === 'r1').at(-1);
   return (last?.message.results ?? []).map(({ result }) => decodeAnswer(result).kind);
@@ -41,8 +41,8 @@ function tell(group: TestGroup, request: Request): void {
   group.settle();
 }
 
-describe('sessions', () => {
-  it('are their opener’s: nobody else speaks in one', () => {
+describe('sessions under PBFT', () => {
+  it('does not let a client use another client’s session', () => {
     const group = new TestGroup();
     tell(group, asked('a', 1, encodeOpenSession('a', 'a')));
     expect(lastAnswers(group)).toEqual(['opened']);
@@ -60,7 +60,7 @@ describe('sessions', () => {
     expect(group.store('r3').digest()).toBe(other.digest());
   });
 
-  it('are opened once, and commands carried out once, though a primary orders the request again', () => {
+  it('opens a session and executes a command only once when the primary orders the request again', () => {
     const group = new TestGroup();
     const open = asked('a', 1, encodeOpenSession('a', 'a'));
     const write = asked('a', 2, put('a', 1, 1, 1));
@@ -78,7 +78,7 @@ describe('sessions', () => {
     for (const number of [1, 2]) expect(answers(number)).toEqual([answers(number)[0], answers(number)[0]]);
   });
 
-  it('are part of the store’s state: who got it by transfer agrees about them', () => {
+  it('includes sessions in a state transfer', () => {
     const group = new TestGroup();
     const reaches = ({ from, to }: { from: string; to: string }): boolean => from !== 'r3' && to !== 'r3';
     group.say('a', { type: 'request', request: asked('a', 1, encodeOpenSession('a', 'a')) }, 'r0');
@@ -90,7 +90,7 @@ describe('sessions', () => {
     expect(new Set(all.map((id) => group.store(id).digest())).size).toBe(1);
   });
 
-  it('of one client push out its own alone, however many it opens', () => {
+  it('evicts only a client’s own sessions when it opens too many', () => {
     const group = new TestGroup();
     tell(group, asked('honest', 1, encodeOpenSession('honest', 'a')));
     const opening = Array.from({ length: 256 }, (_, i) => encodeOpenSession('greedy', `${i}`));
@@ -99,7 +99,7 @@ describe('sessions', () => {
     expect(lastAnswers(group)).toEqual(['result']);
   });
 
-  it('outlive a primary that orders anew what their client asked long ago', () => {
+  it('keeps a session when a Byzantine primary replays the client’s old requests', () => {
     const group = new TestGroup();
     const lives = [1, 2, 3, 4, 5, 6].map((number) => asked('a', number, encodeOpenSession('a', `${number}`)));
     for (const life of lives) tell(group, life);

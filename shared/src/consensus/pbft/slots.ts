@@ -3,12 +3,15 @@ import { primaryOf } from './certificates.js';
 import type { Batch, Digest, Sequence, SignedPrepare } from './messages.js';
 import type { PbftState, Slot } from './state.js';
 
-/** 4.2: h < n <= h + L. What lies outside is not taken, so that nobody can exhaust the space of sequence numbers. */
+/**
+ * Returns whether a sequence number lies between the watermarks: h < n <= h + L (section 4.2). The limit
+ * prevents a faulty primary from exhausting the sequence numbers.
+ */
 export function isInWindow({ stable, options }: PbftState, sequence: Sequence): boolean {
   return sequence > stable.sequence && sequence <= stable.sequence + options.window;
 }
 
-/** The slot of a sequence number between the watermarks. */
+/** Returns the slot for a sequence number between the watermarks, creating it if necessary. */
 export function slotAt(state: PbftState, sequence: Sequence): Slot {
   const known = state.slots[sequence];
   if (known !== undefined) return known;
@@ -29,17 +32,17 @@ export function slotAt(state: PbftState, sequence: Sequence): Slot {
   return slot;
 }
 
-/** Slots in the order of their sequence numbers. */
+/** Returns all slots in sequence number order. */
 export function slotsOf(state: PbftState): readonly Slot[] {
   return Object.values(state.slots);
 }
 
-/** Whether something was accepted here in the view in force. */
+/** Returns whether the slot has an accepted pre-prepare from the current view. */
 export function isAccepted(state: PbftState, slot: Slot): boolean {
   return slot.accepted?.body.view === state.view && state.isActive;
 }
 
-/** Prepares of backups for what was accepted in the view in force, in the order of the replicas. */
+/** Returns the backups' prepares that match the slot's accepted pre-prepare, in replica order. */
 export function matchingPrepares(state: PbftState, { accepted, prepares }: Slot): readonly SignedPrepare[] {
   if (accepted === null) return [];
   const { view, digest } = accepted.body;
@@ -51,12 +54,15 @@ export function matchingPrepares(state: PbftState, { accepted, prepares }: Slot)
   });
 }
 
-/** 4.2: pre-prepared, and a quorum with the backups that agree. */
+/**
+ * Returns whether the slot has prepared in the current view: it has a pre-prepare and enough matching
+ * prepares to form a quorum (section 4.2).
+ */
 export function isPrepared(state: PbftState, slot: Slot): boolean {
   return state.isActive && slot.prepared?.prePrepare.body.view === state.view;
 }
 
-/** The replicas that have committed to the batch which prepared here in the view in force. */
+/** Returns the replicas whose COMMIT matches the slot's prepared certificate. */
 export function matchingCommits(state: PbftState, { prepared, commits }: Slot): readonly NodeId[] {
   if (prepared === null) return [];
   const { view, digest } = prepared.prePrepare.body;
@@ -67,8 +73,8 @@ export function matchingCommits(state: PbftState, { prepared, commits }: Slot): 
 }
 
 /**
- * 4.2, committed-local: prepared, and a quorum has said that it prepared there. Here it must be durable: what was executed
- * before a crash is among what the disk tells after it.
+ * The paper's committed-local predicate (section 4.2): the slot has prepared and has a quorum of matching
+ * commits. The certificate must also be durable, so that every executed batch can be recovered after a crash.
  */
 export function isCommitted(state: PbftState, slot: Slot): boolean {
   return (
@@ -78,14 +84,14 @@ export function isCommitted(state: PbftState, slot: Slot): boolean {
   );
 }
 
-/** 0 nothing, 1 pre-prepared, 2 prepared, 3 committed, in the view in force. */
+/** Returns the slot's phase in the current view: 0 unknown, 1 pre-prepared, 2 prepared, 3 committed. */
 export function phaseOf(state: PbftState, slot: Slot | undefined): 0 | 1 | 2 | 3 {
   if (slot === undefined || !isAccepted(state, slot) || slot.batch === null) return 0;
   if (!isPrepared(state, slot)) return 1;
   return isCommitted(state, slot) ? 3 : 2;
 }
 
-/** The batch of this digest, where this slot has had it. */
+/** Returns the slot's stored batch with this digest, or null. */
 export function batchIn({ kept }: Slot, digest: Digest): Batch | null {
   return kept.find((each) => each.digest === digest)?.batch ?? null;
 }

@@ -26,72 +26,83 @@ import type {
 } from './messages.js';
 import type { PbftOptions } from './options.js';
 
-/** A batch, the digest that names it, and its place on disk among those of its slot. */
+/** A batch with its digest and its position among the batches that its slot stores on disk. */
 export type KeptBatch = { readonly digest: Digest; readonly batch: Batch; readonly place: number };
 
-/** What is known of one sequence number between the watermarks (4.2). */
+/** A replica's state for one sequence number between the watermarks (section 4.2). */
 export type Slot = {
   readonly sequence: Sequence;
-  /** The pre-prepare of the newest view that was accepted here, and its batch; null while only its digest is known. */
+  /** The most recently accepted pre-prepare. `batch` is its batch, or null while only the digest is known. */
   accepted: SignedPrePrepare | null;
   batch: Batch | null;
-  /** The own word for `accepted`: the pre-prepare itself at the primary, a prepare elsewhere. */
+  /**
+   * This replica's PREPARE for `accepted`. It is null at the primary, whose pre-prepare counts as its vote.
+   */
   ownPrepare: SignedPrepare | null;
-  /** The disk holds `accepted` with its batch: the own word has been given, or may be. */
+  /** True once `accepted` and its batch are on disk, so that this replica's vote may be sent. */
   isAcceptedDurable: boolean;
-  /** The newest of each backup, whatever it is for. The own one is here once it is durable. */
+  /** The latest PREPARE from each backup, for any digest. This replica's own is added once it is durable. */
   prepares: { [replica: NodeId]: SignedPrepare };
-  /** The same of commits. */
+  /**
+   * The latest COMMIT from each replica, for any digest. This replica's own is added once its certificate is
+   * durable.
+   */
   commits: { [replica: NodeId]: { readonly view: Reign; readonly digest: Digest } };
-  /** The newest certificate, with its batch: it outlives views in which something else is accepted. */
+  /**
+   * The latest prepared certificate and its batch. They are kept even if a later view accepts a different
+   * batch.
+   */
   prepared: PreparedCertificate | null;
   preparedBatch: Batch | null;
   isPreparedDurable: boolean;
   /**
-   * Batches that were accepted here, in whichever view, the newest last. A certificate that only a liar has may bring one back, and who
-   * gave their word for it then must still have it (4.3: the log goes at a checkpoint, not before).
+   * The batches accepted in this slot in any view, newest last. A certificate that only a Byzantine replica
+   * holds can revive one of them, so replicas that voted for it must keep it until the next stable checkpoint
+   * (section 4.3).
    */
   kept: readonly KeptBatch[];
 };
 
-/** A request that has not been executed here. */
+/** A request that this replica has received but not yet executed. */
 export type Waiting = {
   readonly request: Request;
   readonly bytes: number;
-  /** This primary has put it into a batch of its view. */
+  /** True if the request is already in a batch proposed in the current view. */
   isProposed: boolean;
 };
 
-/** What a client was answered, to be answered again. */
+/** The last reply sent to a client, cached for retransmission. */
 export type KeptReply = {
   readonly number: number;
   readonly results: readonly Uint8Array[];
   readonly bytes: number;
-  /** The last view in which a primary ordered it once more, for others that have lost it; -1 for none. */
+  /**
+   * The last view in which the primary ordered this request again for replicas that lost the reply, or -1.
+   */
   orderedAgainIn: Reign;
 };
 
-/** A batch in the hands of the store, with where its entries begin, and how many operations each request has. */
+/** A committed batch that the store is executing, with its number of log entries and the results so far. */
 export type Executing = {
   readonly sequence: Sequence;
   readonly requests: Batch;
   readonly results: Uint8Array[];
   readonly entries: number;
-  /** Tentatively, before. */
+  /** True if tentative replies have already been sent. */
   readonly isAnswered: boolean;
 };
 
-/** A batch that has prepared and not committed, in the hands of the store for the time being. */
+/** A batch that has prepared but not committed, and that the store is executing tentatively. */
 export type Tentative = Omit<Executing, 'isAnswered'> & {
   readonly view: Reign;
   readonly digest: Digest;
   isAnswered: boolean;
 };
 
-/** A durable snapshot of the store, and the checkpoint that it is. */
+/** The metadata and checkpoint digest of this replica's durable snapshot. */
 export type OwnSnapshot = { readonly meta: StateMeta; readonly digest: Digest };
 
-/** The own word on a slot, which counts once its write is durable. */
+/** This replica's own vote for a slot, which counts only once the given write is durable. */
 export type DurableMark = {
   readonly write: WriteId;
   readonly sequence: Sequence;
@@ -99,7 +110,10 @@ export type DurableMark = {
   readonly what: 'accepted' | 'prepared';
 };
 
-/** A view that was begun by its NEW-VIEW, kept with V for those who missed it. */
+/**
+ * The NEW-VIEW that started the current view and its VIEW-CHANGE messages, kept for retransmission to
+ * replicas that missed them.
+ */
 export type BegunView = {
   readonly newView: SignedNewView;
   readonly viewChanges: readonly SignedViewChange[];
@@ -110,60 +124,75 @@ export type PbftState = JumpGuard & {
   readonly options: PbftOptions;
   readonly group: Group;
   view: Reign;
-  /** False from the own VIEW-CHANGE until the NEW-VIEW: nothing of a view is accepted meanwhile. */
+  /**
+   * False during a view change, from sending VIEW-CHANGE until accepting NEW-VIEW. No pre-prepares are
+   * accepted meanwhile.
+   */
   isActive: boolean;
   begun: BegunView | null;
-  /** Pre-prepares that have come before the NEW-VIEW of their view. */
+  /** Pre-prepares that arrived before the NEW-VIEW of their view. */
   early: readonly PrePrepareMessage[];
-  /** The low watermark is its sequence number. */
+  /** The latest stable checkpoint. Its sequence number is the low watermark. */
   stable: StableCheckpoint;
-  /** A checkpoint that a quorum has, and this replica has not come to; it may yet, by the messages under way. */
+  /**
+   * A checkpoint that a quorum has reached but this replica has not. Messages in flight may still let it
+   * catch up.
+   */
   ahead: StableCheckpoint | null;
-  /** The last two ticks of the status timer both found it ahead. */
+  /** Number of consecutive status ticks for which this replica has lagged behind the `ahead` checkpoint. */
   aheadTicks: number;
   readonly slots: { [sequence: Sequence]: Slot };
-  /** The next that this primary proposes. */
+  /** The next sequence number that this replica assigns as primary. */
   nextSequence: Sequence;
-  /** Given to the store up to here, and executed by it. */
+  /** The last sequence number passed to the store. `executed` is the last one that the store has finished. */
   handed: Sequence;
   executed: Sequence;
   handedIndex: Index;
   appliedIndex: Index;
-  /** Of each run of entries that were executed in one view: the first index and the view. */
+  /** For each run of log entries executed in the same view, the first index and the view. */
   readonly reigns: [Index, Reign][];
   readonly executing: Executing[];
-  /** At most the one after `handed`. */
+  /** The tentatively executed batch, if any. It is always the one after `lastSubmitted`. */
   tentative: Tentative | null;
-  /** The client that was heard last is last. */
+  /** Each client's latest executed request, with the most recently active client last. */
   newest: NewestRequest[];
   readonly waiting: Waiting[];
-  /** Of each client's newest request; the client that was answered last is last. */
+  /** The cached reply to each client's latest request, with the most recently answered client last. */
   readonly replies: { [client: NodeId]: KeptReply };
   replyBytes: number;
-  /** The request that the view timer runs for, by client and number; null when it does not run, or for a new view. */
+  /**
+   * The request for which the view timer is running. It is null if the timer is stopped or is waiting for a
+   * NEW-VIEW.
+   */
   timed: { readonly client: NodeId; readonly number: number; readonly remindAt: number } | null;
-  /** Views in a row that came to nothing: the timeout doubles with each. */
+  /** Number of consecutive views that executed nothing. The view timeout doubles with each. */
   failedViews: number;
-  /** Since when another replica waits for a later view than this one is in, where that matters. */
+  /**
+   * The time since which another replica has been waiting for a later view. It is tracked only with the
+   * read-only optimisation.
+   */
   leftAloneSince: number | null;
   timer: 'none' | 'request' | 'new-view';
-  /** The newest statement of each replica, and one from before it, which a NEW-VIEW may name. */
+  /** The latest VIEW-CHANGE from each replica, and one earlier one that a NEW-VIEW may still reference. */
   readonly viewChanges: {
     [replica: NodeId]: { latest: SignedViewChange; earlier: SignedViewChange | null };
   };
-  /** The newest checkpoints of each replica, by rising sequence number. */
+  /** The latest CHECKPOINT statements from each replica, in sequence number order. */
   readonly checkpoints: { [replica: NodeId]: SignedCheckpoint[] };
   snapshot: OwnSnapshot | null;
   taking: StateMeta | null;
   installing: { readonly checkpoint: StableCheckpoint; readonly meta: StateMeta } | null;
-  /** The state at a stable checkpoint is asked for, of one replica after the other. */
+  /** The state transfer in progress, if any. Replicas are asked for the state one after another. */
   fetch: { readonly sequence: Sequence; attempts: number } | null;
-  /** Replicas that the host is sending a snapshot to, and those that wait until the newest one is proven. */
+  /**
+   * The replicas to which a snapshot is being sent. `fetchers` lists those that wait until the latest
+   * snapshot has a proof.
+   */
   readonly sending: NodeId[];
   readonly fetchers: { readonly node: NodeId; readonly sequence: Sequence }[];
   /**
-   * No read is answered before this sequence number is executed again: before a restart, or before a tentative execution was undone, clients
-   * may have been answered from it.
+   * Read-only requests are ignored until this sequence number has been executed again. Clients may have
+   * received replies for it before a restart or a rollback.
    */
   readsFrom: Sequence;
   readonly reads: { readonly query: number; readonly client: NodeId; readonly number: number }[];
@@ -171,23 +200,25 @@ export type PbftState = JumpGuard & {
   readonly durability: {
     lastWrite: WriteId;
     durableWrite: WriteId;
-    /** The newest write of the view. */
+    /** The most recent write that persisted the view. */
     viewWrite: WriteId;
     readonly marks: DurableMark[];
   };
   statusTicks: number;
-  /** A batch is known by its digest alone since this step. */
+  /** True if the current step accepted a pre-prepare whose batch is missing. */
   lacksBatch: boolean;
-  /** How far this replica was at the last tick of its status timer. */
+  /** A summary of this replica's progress at the previous status tick, used to detect a stall. */
   lastProgress: string;
-  /** The status of each replica that was answered last, as text, and when, by this node's clock. */
+  /**
+   * For each replica, the last status message that was answered (as JSON) and the local time of the answer.
+   */
   readonly answered: { [replica: NodeId]: { readonly status: string; readonly at: number } };
 };
 
 export const nothingStable: StableCheckpoint = { sequence: 0, digest: '', proof: [] };
 
 export function createState(init: ProcessInit<PbftOptions>): PbftState {
-  assert(init.voters.length > 0, 'a group has a replica');
+  assert(init.voters.length > 0, 'a group needs at least one replica');
   return {
     self: init.self,
     rejectedJumps: 0,

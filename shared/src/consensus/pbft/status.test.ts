@@ -26,19 +26,19 @@ const status: StatusMessage = {
   viewChanges: [],
 };
 
-describe('a status', () => {
-  it('says how far each place has come in the view in force, from the first that has not committed', () => {
+describe('status message contents', () => {
+  it('reports the phase of each slot in the current view, starting at the first uncommitted one', () => {
     const group = new TestGroup();
     expect(statusOf(group.state('r1'))).toEqual(status);
     group.order(1, 'r0');
     group.order(1, 'r0', ({ to, message }) => to !== 'r1' || message.type !== 'commit');
     group.order(1, 'r0', ({ to, message }) => to !== 'r1' || message.type === 'prePrepare');
-    // Of the last r1 has the others' word alone.
+    // For the last request r1 receives only the prepares.
     group.order(1, 'r0', ({ to, message }) => to !== 'r1' || message.type === 'prepare');
     expect(statusOf(group.state('r1'))).toEqual({ ...status, executed: 1, open: 2, phases: [2, 1, 0] });
   });
 
-  it('says whose view changes its sender has, while it waits for that view', () => {
+  it('lists the received view changes only during a view change', () => {
     const group = new TestGroup(7);
     group.order(1, 'r0');
     group.say('r3', { type: 'viewChange', viewChange: viewChange('r3', 2) }, 'r5');
@@ -56,8 +56,8 @@ describe('a status', () => {
   });
 });
 
-describe('statuses are sent', () => {
-  /** To how many a replica sends one at each of so many ticks. */
+describe('sending status messages', () => {
+  /** Fires the status timer `count` times, and returns how many status messages each tick sent. */
   function ticks(group: TestGroup, id: string, count: number): readonly number[] {
     return Array.from({ length: count }, () => {
       const before = group.underWay('status').length;
@@ -70,71 +70,71 @@ describe('statuses are sent', () => {
     ({ message }: Flight): boolean =>
       !types.includes(message.type);
 
-  it('at every eighth tick where nothing is waited for', () => {
+  it('broadcasts the status every eighth tick when idle', () => {
     const group = new TestGroup();
     group.order(1, 'r0');
     expect(ticks(group, 'r1', 16)).toEqual([0, 0, 0, 0, 0, 0, 0, 3, 0, 0, 0, 0, 0, 0, 0, 3]);
   });
 
-  it('to a replica that has come, and to no client', () => {
+  it('sends the status to a newly connected replica but not to a client', () => {
     const group = new TestGroup();
     const told = ['r2', 'x'].map((peer) => group.step('r1', { type: 'peerUp', peer }));
     expect(told).toEqual([[{ type: 'send', to: 'r2', message: status }], []]);
   });
 
-  it('by who gets no further, and not by who has just got on', () => {
+  it('broadcasts the status after a tick without progress, but not after one with progress', () => {
     const group = new TestGroup();
     group.fire('r1', 'status');
-    // r1 has the batch now, and lacks the others' prepares.
+    // r1 now has the batch but lacks the other replicas' prepares.
     group.order(1, 'r0', ({ message }) => message.type === 'prePrepare');
     expect(ticks(group, 'r1', 2)).toEqual([0, 3]);
   });
 
   it.each<[string, (group: TestGroup) => void]>([
-    ['a request waits', (group) => group.ask('client', 'r1')],
+    ['a request is pending', (group) => group.ask('client', 'r1')],
     [
-      'it has accepted what has not committed',
+      'an accepted batch has not committed',
       (group) => group.order(1, 'r0', ({ message }) => message.type === 'prePrepare'),
     ],
     [
-      'another one has prepared what it has never had',
+      'it has a PREPARE for an unknown batch',
       (group) => {
         const said = prepare('r2', proposal(0, 1, [request('a', 1)]));
         group.say('r2', { type: 'prepare', prepare: said }, 'r1');
       },
     ],
     [
-      'another one has committed to it',
+      'it has a COMMIT for an unknown batch',
       (group) => group.say('r2', { type: 'commit', ...proposal(0, 1, [request('a', 1)]) }, 'r1'),
     ],
     ['its checkpoint is not stable', (group) => group.order(4, 'r0', isNo('checkpoint'))],
     [
-      'others have a checkpoint that it has not come to',
+      'it lags behind a stable checkpoint',
       (group) => group.order(4, 'r0', ({ to, message }) => to !== 'r1' || message.type === 'checkpoint'),
     ],
     [
-      'it waits for a view',
+      'it is waiting for a NEW-VIEW',
       (group) => {
         group.ask('client', 'r1');
         group.fire('r1', 'view');
         group.state('r1').waiting.length = 0;
       },
     ],
-  ])('by a replica that is held up because %s', (_why, happens) => {
+  ])('broadcasts the status when stalled because %s', (_why, happens) => {
     const group = new TestGroup();
     happens(group);
     expect(ticks(group, 'r1', 2)).toEqual([0, 3]);
   });
 
-  it('by who waits for the state', () => {
+  it('broadcasts the status while waiting for a state transfer', () => {
     const group = new TestGroup();
     group.order(4, 'r0', ({ to, message }) => to !== 'r3' || message.type === 'checkpoint');
-    // The third tick asks for it, and is a step ahead.
+    // The third tick starts the state transfer, which counts as progress.
     expect(ticks(group, 'r3', 4)).toEqual([0, 3, 0, 3]);
     expect(group.state('r3')).toMatchObject({ ahead: null, fetch: { sequence: 4 } });
   });
 
-  it('by nobody for what was said in a view that has passed', () => {
+  it('does not treat votes from an earlier view as a stall', () => {
     const group = new TestGroup();
     const said = proposal(0, 5, [request('a', 1)]);
     group.say('r3', { type: 'prepare', prepare: prepare('r3', said) }, 'r2');
@@ -144,12 +144,12 @@ describe('statuses are sent', () => {
     group.settle();
     expect(group.state('r2')).toMatchObject({ view: 1, isActive: true, executed: 1 });
     expect(ticks(group, 'r2', 3)).toEqual([0, 0, 0]);
-    // A word of this view is another matter.
+    // A vote from the current view does count.
     group.say('r1', { type: 'commit', ...said, view: 1 }, 'r2');
     expect(ticks(group, 'r2', 1)).toEqual([3]);
   });
 
-  it('beside the request that a backup will soon leave its primary for, from half of its time on', () => {
+  it('forwards the timed request to the primary again once half of the view timeout has passed', () => {
     const group = new TestGroup(4, { viewTimeoutMs: 1_000 });
     const told = (): readonly (readonly string[])[] =>
       group.underWay('request').map(({ from, to }) => [from, to]);
@@ -164,8 +164,8 @@ describe('statuses are sent', () => {
   });
 });
 
-describe('a status is answered', () => {
-  /** What a replica does when `r3`, or another one, tells it how far it is. */
+describe('answering status messages', () => {
+  /** Delivers a status message (from `r3` by default) to a replica, and returns its effects as text. */
   function answer(
     group: TestGroup,
     id: string,
@@ -176,7 +176,7 @@ describe('a status is answered', () => {
     return toldInShort(group.step(id, { type: 'deliver', from, message: { ...status, ...said } }));
   }
 
-  it('not more often than four times in the time after which it is due', () => {
+  it('answers a replica at most four times per status interval', () => {
     const group = new TestGroup(4, { statusMs: 100 });
     group.order(1, 'r0', withoutR3);
     const answers = [0, 24, 1, 24, 1].map((ms) => {
@@ -186,14 +186,14 @@ describe('a status is answered', () => {
     expect(answers).toEqual([true, false, true, false, true]);
   });
 
-  it('to replicas alone', () => {
+  it('ignores a status from a non-replica or from itself', () => {
     const group = new TestGroup();
     group.order(1, 'r0', withoutR3);
     expect(answer(group, 'r1', {}, 'x')).toEqual([]);
     expect(answer(group, 'r1', {}, 'r1')).toEqual([]);
   });
 
-  it('with what the other one lacks of each place', () => {
+  it('retransmits only the messages that the sender lacks for each slot', () => {
     const group = new TestGroup();
     group.order(3, 'r0', withoutR3);
     expect(answer(group, 'r0', { phases: [0, 1, 2] })).toEqual([
@@ -210,14 +210,14 @@ describe('a status is answered', () => {
     expect(answer(group, 'r1', { phases: [3, 3, 3] })).toEqual([]);
   });
 
-  it('with no word that is not durable', () => {
+  it('does not retransmit votes that are not yet durable', () => {
     const group = new TestGroup();
     group.lie('r0');
     group.say('r0', prePrepare('r0', 0, 1, [request('a', 1)]), 'r1');
     for (let turn = 0; turn < 4; turn++) expect(answer(group, 'r1', {})).toEqual([]);
   });
 
-  it('with a pre-prepare by its primary each time, and by each backup in turn', () => {
+  it('retransmits a PRE-PREPARE from the primary every time, and from each backup in turn', () => {
     const group = new TestGroup();
     group.order(1, 'r0', withoutR3);
     const tells = (id: string): number =>
@@ -225,7 +225,7 @@ describe('a status is answered', () => {
     expect(['r0', 'r1', 'r2'].map(tells)).toEqual([4, 1, 1]);
   });
 
-  it('with a single place where the same is said again, until one says that it has arrived: the link may be cut one way', () => {
+  it('retransmits only one slot when the same status is repeated', () => {
     const group = new TestGroup();
     group.order(3, 'r0', withoutR3);
     const commits = (phases: readonly number[]): number =>
@@ -233,7 +233,7 @@ describe('a status is answered', () => {
     expect([[], [], [], [3], [3]].map(commits)).toEqual([3, 1, 1, 2, 1]);
   });
 
-  it('with the proof of the stable checkpoint, or the own word for one that is not', () => {
+  it('sends the stable checkpoint’s proof, or its own CHECKPOINT if that is not stable yet', () => {
     const group = new TestGroup();
     group.order(4, 'r0', withoutR3);
     const proof = '{r1 checkpoint 4 A} {r0 checkpoint 4 A} {r2 checkpoint 4 A}';
@@ -247,7 +247,7 @@ describe('a status is answered', () => {
     expect(answer(group, 'r1', { stable: 8, open: 5, phases })).toEqual([]);
   });
 
-  it('with the batches that are missing, as far as they are here', () => {
+  it('sends the missing batches that it has', () => {
     const group = new TestGroup();
     group.order(2, 'r0', withoutR3);
     const digests = [2, 9, 1].map((number) => batchDigest([request('client', number)]));
@@ -256,7 +256,7 @@ describe('a status is answered', () => {
     expect(answer(group, 'r1', { phases: [3, 3], missing: digests })).toEqual([second]);
   });
 
-  it('with a megabyte of batches, and the one that goes beyond it', () => {
+  it('stops sending batches once an answer reaches one megabyte', () => {
     const group = new TestGroup();
     group.lie('r0');
     const half = new Uint8Array(512 * 1024);
@@ -277,14 +277,14 @@ describe('a status is answered', () => {
     expect(kinds({ phases: [1, 1, 1] })).toEqual(['prepare', 'prepare', 'prepare']);
   });
 
-  it('with how its view began, by the primary each time, and by each backup in turn', () => {
+  it('retransmits the NEW-VIEW from the primary every time, and from each backup in turn', () => {
     const group = new TestGroup();
     group.ask('client', 'r0', 'r1', 'r2');
     for (const id of ['r0', 'r1', 'r2']) group.fire(id, 'view');
     group.settle(withoutR3);
     expect(group.state('r2')).toMatchObject({ view: 1, isActive: true });
     const told = ['viewChange', 'viewChange', 'viewChange', 'newView'];
-    // The first view has begun by itself, whatever a liar says.
+    // View 0 has no NEW-VIEW, even if a Byzantine replica claims to be waiting for one.
     expect(answer(new TestGroup(), 'r0', { isActive: false })).toEqual([]);
     const tells = (id: string, said: Partial<StatusMessage>): readonly number[] =>
       [0, 1, 2, 3].map(() => {
@@ -298,7 +298,7 @@ describe('a status is answered', () => {
     expect(tells('r1', { view: 2, isActive: false })).toEqual([0, 0, 0, 0]);
   });
 
-  it('with the own view change by who waits for a view, unless that is known', () => {
+  it('resends its VIEW-CHANGE during a view change unless the sender already has it', () => {
     const group = new TestGroup();
     group.order(1, 'r0', withoutR3);
     group.ask('client', 'r2');

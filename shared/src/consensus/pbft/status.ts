@@ -8,14 +8,18 @@ import { batchIn, isAccepted, isPrepared, phaseOf, slotsOf } from './slots.js';
 import type { PbftState, Slot } from './state.js';
 import { broadcast, isPrimary, isReplica, type Step, send, statusTimer } from './step.js';
 
-/** A replica that waits for nothing tells the others so much less often. */
+/** An idle replica broadcasts its status only once in this many ticks. */
 const idleFactor = 8;
-/** Bytes of batches in one answer to a status, unless a single one is larger. Statements are small beside them. */
+/**
+ * Limit on the batch bytes retransmitted in response to one status message, although a single batch may be
+ * larger. Statements are small in comparison.
+ */
 const batchBytesPerAnswerMax = 1024 * 1024;
 
 /**
- * Messages get lost: a replica that gets no further tells how far it is, and the others send what it lacks (journal version, 5.2). While
- * it gets on, what it lacks is on its way, and asking would only make all of it come twice.
+ * Broadcasts this replica's status if it has stalled, so that others retransmit lost messages (journal
+ * version of the paper, section 5.2). A replica that is making progress does not ask, because that would only
+ * duplicate messages in flight.
  */
 export function onStatusTimeout(step: Step): void {
   const { state } = step;
@@ -32,14 +36,20 @@ export function onStatusTimeout(step: Step): void {
   startStatusTimer(step);
 }
 
-/** Batches that a new view names and this replica lacks are asked for at once: the view may be over before the next tick. */
+/**
+ * Immediately requests the batches that a NEW-VIEW references and this replica lacks, because the view may
+ * time out before the next status tick.
+ */
 export function askForBatches(step: Step): void {
   if (!step.state.lacksBatch) return;
   step.state.lacksBatch = false;
   broadcast(step, statusOf(step.state));
 }
 
-/** A backup that will soon leave its primary for a request makes sure that it has it: it may have had no room for it before. */
+/**
+ * Forwards the timed request to the primary again before the view timer expires, because the primary's queue
+ * may have been full earlier.
+ */
 function remindPrimary(step: Step): void {
   const { timed, waiting, isActive, group, view } = step.state;
   if (timed === null || step.now < timed.remindAt || !isActive || isPrimary(step.state)) return;
@@ -75,7 +85,10 @@ export function statusOf(state: PbftState): StatusMessage {
   };
 }
 
-/** Where a replica stands, as text: equal texts at two ticks say that nothing it waits for has come between them. */
+/**
+ * Summarises the replica's progress as a string. If the string is the same at two ticks, the replica has
+ * stalled.
+ */
 function progressOf(state: PbftState): string {
   const { view, isActive, stable, executed } = state;
   const open = firstOpen(state);
@@ -83,8 +96,8 @@ function progressOf(state: PbftState): string {
 }
 
 /**
- * The others may need this replica's word to commit in this view what it has executed in an earlier one, so it asks for what it lacks of
- * that, too.
+ * Returns the first sequence number that has not committed in the current view. It may have been executed in
+ * an earlier view, but other replicas may still need this replica's votes to commit it.
  */
 function firstOpen(state: PbftState): Sequence {
   let open = state.stable.sequence + 1;
@@ -92,7 +105,10 @@ function firstOpen(state: PbftState): Sequence {
   return open;
 }
 
-/** Whether something of the view in force is known of a sequence number, and it has not committed. */
+/**
+ * Returns whether the slot has a pre-prepare or a vote from the current view or a later one, but has not
+ * committed.
+ */
 function isUnderWay(state: PbftState, slot: Slot): boolean {
   if (phaseOf(state, slot) === 3) return false;
   const words = [...Object.values(slot.prepares).map(({ body }) => body), ...Object.values(slot.commits)];
@@ -112,16 +128,17 @@ function isBusy(state: PbftState): boolean {
   );
 }
 
-/** Sends another replica what it lacks and this one has. */
+/** Answers a status message by retransmitting the messages that its sender is missing. */
 export function onStatus(step: Step, from: NodeId, status: StatusMessage): void {
   const { state } = step;
   const last = state.answered[from];
   const isTooSoon = last !== undefined && step.now - last.at < state.options.statusMs / 4;
-  // An answer is many messages: a replica that asks all the time gets no more than others.
+  // Rate-limit per replica, because each answer consists of many messages.
   if (!isReplica(state, from) || from === state.self || isTooSoon) return;
   const text = JSON.stringify(status);
   state.answered[from] = { status: text, at: step.now };
-  // Who says the same again may hear nothing at all: a link can be cut one way. Once a single place arrives the rest follows.
+  // A replica that repeats the same status may be unable to receive (a one-way link failure), so send only
+  // one slot. The rest follow once its status changes.
   const placesMax = last?.status === text ? 1 : state.options.window;
   resendCheckpoint(step, from, status);
   resendBatches(step, from, status.missing.slice(0, placesMax));
@@ -171,7 +188,10 @@ function resendView(step: Step, from: NodeId, status: StatusMessage): void {
   send(step, from, { type: 'viewChange', viewChange: own }, after);
 }
 
-/** The primary, and one more that takes turns by its own clock: it may be the primary who leaves somebody out. */
+/**
+ * Returns whether this replica should retransmit the primary's messages. The primary always does, and the
+ * others take turns by their local clocks in case the primary is ignoring a replica.
+ */
 function isOnTurn({ state, now }: Step, about: number): boolean {
   const { replicas } = state.group;
   const turn = Math.floor(now / state.options.statusMs);
@@ -192,7 +212,10 @@ function resendSlots(step: Step, from: NodeId, { open, phases }: StatusMessage, 
   }
 }
 
-/** The pre-prepare comes from its primary, and from one more that takes turns: the primary may have left this one out. */
+/**
+ * Retransmits the messages that a replica lacks for one slot. Besides the primary, one backup in turn
+ * forwards the pre-prepare, in case the primary withheld it.
+ */
 function resendSlot(step: Step, from: NodeId, slot: Slot, phase: number): void {
   const { state } = step;
   const { accepted, batch, ownPrepare, isAcceptedDurable, sequence } = slot;

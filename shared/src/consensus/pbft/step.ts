@@ -14,12 +14,15 @@ import type { PbftState } from './state.js';
 
 export type Step = WritingStepOf<PbftState, PbftMessage>;
 
-/** Runs for a request, or for a new view. */
+/** Name of the timer that runs while the replica waits for a request to be executed or for a NEW-VIEW. */
 export const viewTimer = 'view';
 export const statusTimer = 'status';
 export const fetchTimer = 'fetch';
 
-/** Keys on disk. Those of slots are used again once the low watermark has passed. */
+/**
+ * The keys under which a replica persists its state. A slot's keys are reused once the low watermark has
+ * passed it.
+ */
 export const viewKey = 'view';
 export const newViewKey = 'newView';
 export const stableKey = 'stable';
@@ -28,12 +31,12 @@ export function slotKey(state: PbftState, what: SlotKey, sequence: number): stri
   return `${what}/${sequence % state.options.window}`;
 }
 
-/** A statement of this replica; its host signs it on the way out. */
+/** Creates an unsigned statement from this replica. The runtime signs it when it is sent. */
 export function statementOf<Body>(state: PbftState, statement: string, body: Body): Signed<Body> {
   return { signer: state.self, instance: serverInstance, statement, body, signature: null };
 }
 
-/** Sends; once `after` is durable, where the message promises it. */
+/** Sends a message to a replica. If `after` is given, the message is held until that write is durable. */
 export function send(step: Step, to: NodeId, message: PbftMessage, after: WriteId = 0): void {
   const waits = after > step.state.durability.durableWrite;
   step.effects.push(waits ? { type: 'send', to, message, after } : { type: 'send', to, message });
@@ -43,13 +46,19 @@ export function sendToClient(step: Step, to: NodeId, message: ReplyMessage | Rea
   step.effects.push({ type: 'send', to, instance: clientInstance, message });
 }
 
-/** To all other replicas; once `after` is durable, where the message promises it. */
+/**
+ * Sends a message to all other replicas. If `after` is given, the messages are held until that write is
+ * durable.
+ */
 export function broadcast(step: Step, message: PbftMessage, after: WriteId = 0): void {
   const { self, group } = step.state;
   for (const to of group.replicas) if (to !== self) send(step, to, message, after);
 }
 
-/** Writes which view this replica is in, or waits for: what it says of it waits for that. Answers with the write's id. */
+/**
+ * Persists the current or pending view and its NEW-VIEW. Returns the id of the write, which messages about
+ * the view must wait for.
+ */
 export function recordView(step: Step): WriteId {
   const { view, isActive, begun, durability } = step.state;
   recordValue(step, newViewKey, begun);
@@ -57,7 +66,10 @@ export function recordView(step: Step): WriteId {
   return durability.viewWrite;
 }
 
-/** Writes a named value with this step's write: the latest, where it has one already. Answers with the write's id. */
+/**
+ * Adds a key and value to this step's disk write, replacing any earlier value for the key. Returns the id of
+ * the write.
+ */
 export function recordValue(step: Step, key: string, value: unknown): WriteId {
   const op: DiskOp = { kind: 'set', key, value };
   const earlier = step.ops?.findIndex((other) => other.kind === 'set' && other.key === key) ?? -1;

@@ -5,7 +5,9 @@ import { encodeOperation } from '../../store/index.js';
 import type { PbftMessage } from './messages.js';
 import { type Flight, TestGroup, transcribe } from './testing/index.js';
 
-/** `QUORATE_REWRITE=1` writes what happens into the files: read the difference before you keep it. */
+/**
+ * With `QUORATE_REWRITE=1` the test overwrites the transcript files. Review the diff before committing it.
+ */
 const rewrites = process.env['QUORATE_REWRITE'] === '1';
 const small = { checkpointInterval: 2, window: 4 };
 const read: PbftMessage = { type: 'read', number: 1, operation: encodeOperation({ op: 'get', path: '/a' }) };
@@ -14,7 +16,7 @@ const without =
   ({ from, to }: Flight): boolean =>
     !ids.includes(from) && !ids.includes(to);
 
-/** Each is played on a desk of four, and answers with all that one of them did. */
+/** Each scenario runs on a group of four replicas and returns the transcript of one of them. */
 const stories: { readonly [name: string]: () => readonly string[] } = {
   'a-backup': () => {
     const group = new TestGroup(4, small);
@@ -35,7 +37,7 @@ const stories: { readonly [name: string]: () => readonly string[] } = {
   'a-new-primary': () => {
     const group = new TestGroup(4, small);
     const lines = transcribe(group, 'r1');
-    // The second batch prepares and the first one does not: the null request takes its place.
+    // The second batch prepares but the first does not, so the null request replaces the first.
     const isFirst = ({ message }: Flight): boolean =>
       message.type === 'prePrepare' && message.prePrepare.body.sequence === 1;
     for (const client of ['a', 'b']) group.ask(client, 'r0');
@@ -102,7 +104,7 @@ const stories: { readonly [name: string]: () => readonly string[] } = {
   },
 };
 
-test.each(Object.entries(stories))('%s does what its transcript says, and nothing else', (name, story) => {
+test.each(Object.entries(stories))('scenario %s produces exactly its recorded transcript', (name, story) => {
   const file = new URL(`transcripts/${name}.txt`, import.meta.url);
   const text = `${story().join('\n')}\n`;
   if (rewrites) writeFileSync(file, text);

@@ -8,8 +8,8 @@ const noCommit = ({ message }: Flight): boolean => message.type !== 'commit';
 const answersOf = (group: TestGroup, id: string): readonly boolean[] =>
   group.replies.filter(({ from }) => from === id).map(({ message }) => message.tentative);
 
-describe('tentative execution (5.1.2)', () => {
-  it('answers what has prepared before it has committed, and not again when it does', () => {
+describe('tentative execution (section 5.1.2)', () => {
+  it('replies once a request has prepared, and does not reply again when it commits', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
     group.ask('client', 'r0');
     group.settle(noCommit);
@@ -20,7 +20,7 @@ describe('tentative execution (5.1.2)', () => {
     expect(backups.map((id) => answersOf(group, id))).toEqual([[true], [true], [true]]);
   });
 
-  it('answers each client of a batch with its own results', () => {
+  it('sends each client in a batch its own results', () => {
     const group = new TestGroup(4, { tentativeExecution: true, requestsPerBatchMax: 4, pipelineMax: 1 });
     for (const client of ['first', 'a', 'b', 'c']) {
       const operations = [encodeOpenSession(client, client)];
@@ -38,7 +38,7 @@ describe('tentative execution (5.1.2)', () => {
     );
   });
 
-  it('gives the final answer to who asks again', () => {
+  it('sends a final reply when the client repeats a committed request', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
     const asked = group.ask('client', 'r0');
     group.settle();
@@ -46,7 +46,7 @@ describe('tentative execution (5.1.2)', () => {
     expect(answersOf(group, 'r2').at(-1)).toBe(false);
   });
 
-  it('waits until the certificate is durable, and all before it has committed', () => {
+  it('executes a batch tentatively only after all earlier batches have committed', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
     group.ask('a', 'r0');
     group.ask('b', 'r0');
@@ -57,10 +57,10 @@ describe('tentative execution (5.1.2)', () => {
     expect(group.executed()).toEqual([2, 2, 2, 2]);
   });
 
-  it('is undone by a view change, which may order something else', () => {
+  it('rolls back on a view change, after which a different batch may be ordered', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
     const asked = group.ask('client', 'r0');
-    // r3 alone prepares and executes it; the others begin the next view without it.
+    // Only r3 prepares and executes the request. The others start the next view without it.
     group.settle(
       ({ to, message }) => message.type !== 'commit' && (message.type !== 'prepare' || to === 'r3'),
     );
@@ -75,7 +75,7 @@ describe('tentative execution (5.1.2)', () => {
     expect(first).not.toBe(batchDigest([asked]));
   });
 
-  it('lets no read of the stores miss what was answered', () => {
+  it('makes a read-only request wait for tentatively answered writes', () => {
     const group = new TestGroup(4, { tentativeExecution: true, readOnlyOptimisation: true });
     group.ask('client', 'r0');
     group.settle(noCommit);
@@ -94,7 +94,7 @@ describe('tentative execution (5.1.2)', () => {
     expect(group.replies).toEqual([]);
   });
 
-  it('is answered once, by the store’s whole word on what is still tentative', () => {
+  it('replies once, and only when the store’s results match the current tentative batch', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
     const tells = (id: string, ...indexes: readonly number[]): number => {
       const outcomes = indexes.map((index) => ({ index, result: Uint8Array.of(1) }));
@@ -111,7 +111,7 @@ describe('tentative execution (5.1.2)', () => {
     expect(answersOf(group, 'r1')).toEqual([true]);
   });
 
-  it('carries out nothing that is past, as little as for good', () => {
+  it('does not execute a stale request tentatively', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
     group.order(2, 'r0');
     group.lie('r0');
@@ -126,7 +126,7 @@ describe('tentative execution (5.1.2)', () => {
     expect(commands).toEqual([false, true]);
   });
 
-  it('ends with the view, and what the store says of it then is nobody’s answer', () => {
+  it('ignores the store’s tentative results after leaving the view', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
     group.ask('client', ...group.ids);
     group.settle(noCommit);
@@ -137,7 +137,7 @@ describe('tentative execution (5.1.2)', () => {
     expect(group.step('r1', { type: 'executed', outcomes, digest: '', isTentative: true })).toEqual([]);
   });
 
-  it('of what follows a checkpoint waits until the snapshot is asked for', () => {
+  it('does not execute past a checkpoint until its snapshot has been requested', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
     group.order(3, 'r0');
     for (let i = 0; i < 2; i++) group.ask('client', 'r0');

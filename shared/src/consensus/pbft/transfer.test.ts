@@ -10,15 +10,15 @@ const without =
   ({ from, to }: Flight): boolean =>
     from !== id && to !== id;
 
-describe('state transfer (4.6.2)', () => {
-  /** r3 has heard nothing of what made the checkpoint at 4 stable. */
+describe('state transfer (section 4.6.2)', () => {
+  /** Creates a group in which r3 has missed all messages up to and beyond the stable checkpoint at 4. */
   const behind = (): TestGroup => {
     const group = new TestGroup();
     group.order(5, 'r0', without('r3'));
     return group;
   };
 
-  it('brings a replica that missed a checkpoint to it, and it goes on from there', () => {
+  it('brings a lagging replica to the stable checkpoint, after which it takes part normally', () => {
     const group = behind();
     group.pass(5_000);
     expect(group.executed()).toEqual([5, 5, 5, 5]);
@@ -30,23 +30,23 @@ describe('state transfer (4.6.2)', () => {
     expect(group.state('r3').executed).toBe(6);
   });
 
-  it('finds who is behind by the proof that others pass on, though a liar had stated something else to it alone', () => {
+  it('accepts a forwarded checkpoint proof even if one signer sent this replica a different digest', () => {
     const group = new TestGroup();
     const lie = signed('r2', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
     group.say('r2', { type: 'checkpoint', checkpoints: [lie] }, 'r3');
     group.order(5, 'r0', without('r3'));
-    // To the others r2 keeps to the protocol: its word is in their proof.
+    // Towards the other replicas r2 behaves correctly, so its statement is part of their proof.
     const isLied = ({ from, to, message }: Flight): boolean =>
       from === 'r2' && to === 'r3' && message.type === 'checkpoint' && message.checkpoints.length === 1;
     group.pass(10_000, (flight) => !isLied(flight));
     expect(group.state('r3').executed).toBe(5);
   });
 
-  it('keeps no more of a proof than a quorum, whatever a liar has padded it with: the own view changes carry it', () => {
+  it('trims a padded checkpoint proof to one quorum of statements', () => {
     const group = new TestGroup();
     const isCheckpoint = ({ message }: Flight): boolean => message.type === 'checkpoint';
     group.order(4, 'r0', (flight) => !isCheckpoint(flight));
-    // r3 has stated something else to r1, which can't count its word, and finds the proof as it is.
+    // r3 has sent r1 a different digest, so r1 cannot count r3's statement and must use the forwarded proof.
     const lie = signed('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
     group.say('r3', { type: 'checkpoint', checkpoints: [lie] }, 'r1');
     const proof = ['r0', 'r1', 'r3'].flatMap((id) => group.state(id).checkpoints[id] ?? []);
@@ -56,7 +56,7 @@ describe('state transfer (4.6.2)', () => {
     expect(group.state('r1').stable.proof).toEqual(proof);
   });
 
-  it('goes on after a restart in the middle of it', () => {
+  it('resumes after a restart', () => {
     const group = behind();
     group.pass(2_000, ({ snapshot }) => snapshot === undefined);
     expect(group.state('r3').fetch).not.toBeNull();
@@ -67,7 +67,7 @@ describe('state transfer (4.6.2)', () => {
     expect(group.state('r3').executed).toBe(5);
   });
 
-  it('asks the next replica where one does not answer', () => {
+  it('asks the next replica when one does not respond', () => {
     const group = behind();
     group.pass(20_000, ({ from, snapshot }) => snapshot === undefined || from === 'r2');
     expect(group.state('r3').executed).toBe(5);
@@ -77,7 +77,7 @@ describe('state transfer (4.6.2)', () => {
     group.pass(4_000, ({ snapshot }) => snapshot === undefined);
     const { snapshot } = group.state('r0');
     const { stable } = group.state('r0');
-    if (snapshot === null) throw new Error('r0 has taken a snapshot');
+    if (snapshot === null) throw new Error('r0 has no snapshot');
     group.deliver(
       change({ type: 'state', checkpoint: stable, meta: snapshot.meta }, group.store('r0').snapshot()),
     );
@@ -92,11 +92,11 @@ describe('state transfer (4.6.2)', () => {
     ]);
   };
 
-  it('refuses bytes that the proof is not about', () => {
+  it('rejects a snapshot that does not match the proof', () => {
     forged(behind(), (message) => ({ from: 'r1', to: 'r3', message, snapshot: Uint8Array.of(1, 2, 3) }));
   });
 
-  it('refuses other sessions than the proof is about', () => {
+  it('rejects metadata that does not match the proof', () => {
     const owner = { session: 1, client: 'liar', number: 1, at: 0, usedAt: 1 };
     forged(behind(), (message, snapshot) => ({
       from: 'r1',
@@ -106,7 +106,7 @@ describe('state transfer (4.6.2)', () => {
     }));
   });
 
-  it('refuses the word of f, though it is about the very bytes that come', () => {
+  it('rejects a matching snapshot whose proof has only f signers', () => {
     const lie = Uint8Array.of(1, 2, 3);
     forged(behind(), ({ meta }) => {
       const body = { sequence: 4, digest: stateDigest(bytesToHex(sha256(lie)), meta) };
@@ -120,13 +120,14 @@ describe('state transfer (4.6.2)', () => {
     });
   });
 
-  it('takes the word of f + 1 for a checkpoint that is not stable yet, which it may be needed for', () => {
+  it('accepts a state that f + 1 replicas have signed but that is not stable yet', () => {
     const group = new TestGroup();
     group.order(4, 'r0', without('r3'));
     group.crash('r2');
     const noProof = ({ message }: Flight): boolean =>
       message.type !== 'checkpoint' || message.checkpoints.length < 3;
-    // 5 to 8 commit with r3, which has yet to execute 1 to 4; nobody can make 8 stable without it.
+    // Batches 5 to 8 commit with r3's votes, although r3 has not executed 1 to 4. Checkpoint 8 cannot become
+    // stable without r3.
     for (let i = 0; i < 4; i++) group.ask('client', 'r0');
     group.pass(10_000, noProof);
     group.pass(10_000);
@@ -135,23 +136,23 @@ describe('state transfer (4.6.2)', () => {
   });
 });
 
-/** The newest state of a replica, as it goes to `r3`. */
+/** Returns the message with a replica's latest state for `r3`, without delivering it. */
 function stateOf(group: TestGroup, from = 'r0'): Flight {
   group.say('r3', { type: 'fetch', sequence: 1 }, from);
   const [flight] = group.underWay('state');
-  if (flight === undefined) throw new Error(`${from} has no state that is proven`);
+  if (flight === undefined) throw new Error(`${from} has no proven state`);
   group.flights.splice(group.flights.indexOf(flight), 1);
   return flight;
 }
 
-/** `r3` learns what is stable, and finds that it will not come there by itself. */
+/** Sends `r3` the stable checkpoint's proof and fires its status timer until it starts a state transfer. */
 function overtake(group: TestGroup): void {
   group.say('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
   for (let i = 0; i < 3; i++) group.fire('r3', 'status');
 }
 
-describe('the state is asked for', () => {
-  it('of one replica after the other, each of which has its time, until it is here', () => {
+describe('requesting the state', () => {
+  it('asks each replica in turn, with a timeout, until the state arrives', () => {
     const group = new TestGroup(4, { fetchMs: 500 });
     group.order(5, 'r0', without('r3'));
     overtake(group);
@@ -171,10 +172,10 @@ describe('the state is asked for', () => {
   });
 });
 
-describe('the state is sent', () => {
+describe('sending the state', () => {
   const sentTo = (group: TestGroup): readonly string[] => group.underWay('state').map(({ to }) => to);
 
-  it('to a replica that asks, once at a time', () => {
+  it('sends the state only to replicas, with one transfer per replica at a time', () => {
     const group = new TestGroup();
     group.order(4, 'r0');
     for (const from of ['r3', 'r3', 'r2', 'x', 'r0']) group.say(from, { type: 'fetch', sequence: 4 }, 'r0');
@@ -185,7 +186,7 @@ describe('the state is sent', () => {
     expect(sentTo(group)).toEqual(['r3', 'r2', 'r2']);
   });
 
-  it('by who has it at that place or a later one', () => {
+  it('sends the state only if its snapshot is at the requested checkpoint or later', () => {
     const group = new TestGroup();
     group.order(4, 'r0');
     group.say('r3', { type: 'fetch', sequence: 8 }, 'r0');
@@ -195,23 +196,23 @@ describe('the state is sent', () => {
     expect(group.underWay('state').map(({ message }) => message)).toMatchObject([{ meta: { sequence: 8 } }]);
   });
 
-  it('once f + 1 have stated it, of whom one is honest', () => {
+  it('defers sending the state until f + 1 replicas have signed its checkpoint', () => {
     const group = new TestGroup();
     group.order(4, 'r0', ({ message }) => message.type !== 'checkpoint');
-    // What is asked of who has not got it is kept in mind by nobody.
+    // A request for a checkpoint that this replica has not reached is not queued.
     group.say('r1', { type: 'fetch', sequence: 8 }, 'r0');
     for (const from of ['r3', 'r2', 'r3']) group.say(from, { type: 'fetch', sequence: 4 }, 'r0');
     expect(sentTo(group)).toEqual([]);
     expect(group.state('r0').fetchers.map(({ node }) => node)).toEqual(['r2', 'r3']);
     const [own] = group.state('r1').checkpoints['r1'] ?? [];
-    if (own === undefined) throw new Error('r1 has stated its checkpoint');
+    if (own === undefined) throw new Error('r1 has no CHECKPOINT statement');
     group.say('r1', { type: 'checkpoint', checkpoints: [own] }, 'r0');
     expect(sentTo(group)).toEqual(['r2', 'r3']);
   });
 });
 
-describe('a state that has come', () => {
-  it('takes the place of all that was known, and is stable by a quorum’s word', () => {
+describe('installing a received state', () => {
+  it('replaces the local state and makes the checkpoint stable if a quorum has signed it', () => {
     const group = new TestGroup();
     group.order(5, 'r0', without('r3'));
     group.ask('client', 'r3');
@@ -241,7 +242,7 @@ describe('a state that has come', () => {
     });
   });
 
-  it('is not stable yet where f + 1 state it, and no later one is asked for', () => {
+  it('does not make the checkpoint stable, or fetch again, if only f + 1 replicas have signed it', () => {
     const group = new TestGroup();
     group.order(
       4,
@@ -253,13 +254,13 @@ describe('a state that has come', () => {
     expect(group.state('r3')).toMatchObject({ executed: 4, stable: { sequence: 0 }, fetch: null });
   });
 
-  it('that is not stable makes an earlier checkpoint stable, which its own way has gone through', () => {
+  it('makes an earlier checkpoint stable after installing a later state that is not stable yet', () => {
     const group = new TestGroup();
     group.order(4, 'r0', without('r3'));
     const { proof } = group.state('r0').stable;
     group.order(4, 'r0', (flight) => without('r3')(flight) && flight.message.type !== 'checkpoint');
     const [own] = group.state('r1').checkpoints['r1'] ?? [];
-    if (own === undefined) throw new Error('r1 has stated its checkpoint');
+    if (own === undefined) throw new Error('r1 has no CHECKPOINT statement');
     group.say('r1', { type: 'checkpoint', checkpoints: [own] }, 'r0');
     group.deliver(stateOf(group));
     group.flush('r3');
@@ -268,21 +269,21 @@ describe('a state that has come', () => {
     expect(group.state('r3')).toMatchObject({ stable: { sequence: 4 }, ahead: null, fetch: null });
   });
 
-  it('is followed by the next, where more is stable by now', () => {
+  it('starts another transfer if a later checkpoint became stable during installation', () => {
     const group = new TestGroup();
     group.order(4, 'r0', without('r3'));
     const early = stateOf(group);
     group.order(4, 'r0', without('r3'));
     group.deliver(early);
     overtake(group);
-    // What is being installed may be all that is needed.
+    // No new transfer starts yet, because the state being installed may be sufficient.
     expect(group.state('r3')).toMatchObject({ stable: { sequence: 0 }, ahead: { sequence: 8 }, fetch: null });
     group.flush('r3');
     group.fire('r3', 'status');
     expect(group.state('r3')).toMatchObject({ executed: 4, stable: { sequence: 8 }, fetch: { sequence: 8 } });
   });
 
-  it('is left alone by who is there already, or stands at a later checkpoint', () => {
+  it('ignores a state that is already executed, or that arrives during another installation', () => {
     const group = new TestGroup();
     group.order(4, 'r0');
     const early = stateOf(group);
@@ -301,7 +302,7 @@ describe('a state that has come', () => {
     expect(group.state('r3').installing).toBe(installing);
   });
 
-  it('is left alone by who knows that others have forgotten what follows it', () => {
+  it('ignores a state older than the stable checkpoint', () => {
     const group = new TestGroup();
     group.order(4, 'r0', without('r3'));
     const early = stateOf(group);
@@ -311,7 +312,7 @@ describe('a state that has come', () => {
     expect(group.state('r3')).toMatchObject({ executed: 0, installing: null, stable: { sequence: 8 } });
   });
 
-  it('is followed by the one that a new view begins at, which has come meanwhile', () => {
+  it('starts another transfer if a NEW-VIEW with a later checkpoint arrives during installation', () => {
     const group = new TestGroup();
     group.order(4, 'r0', without('r3'));
     const early = stateOf(group);
@@ -325,7 +326,7 @@ describe('a state that has come', () => {
     expect(group.state('r3')).toMatchObject({ executed: 4, stable: { sequence: 8 }, fetch: { sequence: 8 } });
   });
 
-  it('waits until the store has done what it was given', () => {
+  it('does not install a state while the store is executing or taking a snapshot', () => {
     const group = new TestGroup();
     const isFourth = ({ to, message }: Flight): boolean =>
       to === 'r3' && message.type === 'commit' && message.sequence === 4;
@@ -350,7 +351,7 @@ describe('a state that has come', () => {
   });
 
   it.each([false, true])(
-    'is not overtaken by what commits while it is installed (tentatively: %s)',
+    'executes no batches while a state is being installed (tentative execution: %s)',
     (tentative) => {
       const group = new TestGroup(4, { tentativeExecution: tentative });
       const late: Flight[] = [];
@@ -367,7 +368,7 @@ describe('a state that has come', () => {
       group.deliver(state);
       const { installing } = group.state('r3');
       for (const flight of late) group.deliver(flight);
-      // Its certificates become durable, and the state after them.
+      // The certificates become durable before the snapshot does.
       for (let write = 1; write <= group.state('r3').durability.lastWrite; write++)
         group.step('r3', { type: 'persisted', write });
       expect([group.state('r3').installing, given]).toEqual([installing, []]);
@@ -376,7 +377,7 @@ describe('a state that has come', () => {
     },
   );
 
-  it('that the host finds damaged changes nothing, and another one is taken', () => {
+  it('leaves the replica unchanged when the snapshot is missing or corrupt', () => {
     const group = new TestGroup();
     group.order(4, 'r0', without('r3'));
     const whole = stateOf(group);

@@ -4,14 +4,17 @@ import type { FetchMessage, StableCheckpoint } from './messages.js';
 import type { PbftState } from './state.js';
 import { fetchTimer, isReplica, type Step, send } from './step.js';
 
-/** 4.6.2: the state at the low watermark, or at a later stable checkpoint, is asked of one replica after the other. */
+/**
+ * Starts a state transfer for the stable checkpoint or a later one, asking one replica at a time (section
+ * 4.6.2).
+ */
 export function startFetch(step: Step): void {
   const { state } = step;
   state.fetch = { sequence: state.stable.sequence, attempts: state.fetch?.attempts ?? 0 };
   sendFetch(step);
 }
 
-/** Nothing came of it: another one is asked. */
+/** Asks the next replica for the state, because the previous one did not deliver it in time. */
 export function onFetchTimeout(step: Step): void {
   const { fetch } = step.state;
   if (fetch === null) return;
@@ -34,7 +37,9 @@ export function endFetch(step: Step): void {
   step.effects.push({ type: 'cancelTimer', timer: fetchTimer });
 }
 
-/** Somebody lacks the state. The newest snapshot is sent once enough statements prove it. */
+/**
+ * Handles a state transfer request. The latest snapshot is sent once enough CHECKPOINT statements prove it.
+ */
 export function onFetch(step: Step, from: NodeId, { sequence }: FetchMessage): void {
   const { state } = step;
   if (!isReplica(state, from) || from === state.self) return;
@@ -46,8 +51,9 @@ export function onFetch(step: Step, from: NodeId, { sequence }: FetchMessage): v
 }
 
 /**
- * The host has the newest snapshot alone, and it need not be stable yet: f + 1 statements prove it, too. Were a quorum waited for,
- * and this one needed to make it, both would wait for ever.
+ * Sends the latest snapshot to the replicas that requested it, once f + 1 statements prove it. The runtime
+ * keeps only that snapshot, which need not be stable yet. Waiting for a quorum could deadlock if the
+ * requester is needed to complete it.
  */
 export function serveFetchers(step: Step): void {
   const { state } = step;
@@ -64,7 +70,10 @@ export function serveFetchers(step: Step): void {
   }
 }
 
-/** The newest snapshot's checkpoint with its proof; null while too few state it. */
+/**
+ * Returns the latest snapshot's checkpoint with its proof, or null while fewer than f + 1 replicas have
+ * signed it.
+ */
 function provenSnapshot({ snapshot, stable, group, checkpoints }: PbftState): StableCheckpoint | null {
   const sequence = snapshot?.meta.sequence ?? 0;
   if (stable.sequence === sequence) return stable;

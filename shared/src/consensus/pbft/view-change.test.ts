@@ -19,8 +19,8 @@ const backups = ['r1', 'r2', 'r3'];
 const digestAt = (state: PbftState, sequence: number): string | undefined =>
   state.slots[sequence]?.accepted?.body.digest;
 
-describe('a view change (4.4)', () => {
-  it('replaces a primary that is silent: the next one orders what waits', () => {
+describe('view change (section 4.4)', () => {
+  it('replaces a silent primary, and the new primary orders the pending requests', () => {
     const group = new TestGroup();
     group.crash('r0');
     group.ask('client', ...backups);
@@ -29,7 +29,7 @@ describe('a view change (4.4)', () => {
     expect(backups.map((id) => group.state(id).executed)).toEqual([1, 1, 1]);
   });
 
-  it('goes on to the next but one where the next primary is down as well', () => {
+  it('skips a view whose primary is also down', () => {
     const group = new TestGroup(7);
     group.crash('r0');
     group.crash('r1');
@@ -41,11 +41,11 @@ describe('a view change (4.4)', () => {
     );
   });
 
-  it('is asked for by the primary as well, which too few have left, where nobody else has a reason to', () => {
+  it('makes the primary leave its own view when a backup has left and no quorum remains', () => {
     const group = new TestGroup();
     group.crash('r3');
     group.ask('client', 'r0', 'r1', 'r2');
-    // All but r1 lack commits, and r2, whose word r0 would need, leaves.
+    // Only r1 receives commits. Then r2, whose COMMIT r0 would need, leaves the view.
     group.settle(
       ({ message, to }) => message.type === 'prePrepare' || message.type === 'prepare' || to === 'r1',
     );
@@ -57,7 +57,7 @@ describe('a view change (4.4)', () => {
     expect(others.map((id) => group.state(id).waiting)).toEqual([[], [], []]);
   });
 
-  it('is not asked for by a primary that nobody has left, however long a request takes', () => {
+  it('does not make the primary leave its view while no backup has left', () => {
     const group = new TestGroup();
     group.ask('client', 'r0');
     group.pass(10_000, () => false);
@@ -65,7 +65,7 @@ describe('a view change (4.4)', () => {
     expect(group.timers('r0')).toContain('view');
   });
 
-  it('waits twice as long for each view in a row that comes to nothing, up to a bound, and begins anew with what is executed', () => {
+  it('doubles the timeout after each failed view up to a limit, and resets it after an execution', () => {
     const group = new TestGroup(7, { viewTimeoutMs: 100, viewTimeoutMaxMs: 300, statusMs: 50 });
     const waits: number[] = [];
     const isNoNewView = ({ message }: Flight): boolean => message.type !== 'newView';
@@ -84,7 +84,7 @@ describe('a view change (4.4)', () => {
     expect(group.runsMs('r6', 'view')).toBe(100);
   });
 
-  it('is joined once f + 1 others have asked for it, and for the least of their views', () => {
+  it('joins a view change once f + 1 other replicas request one, choosing their lowest view', () => {
     const group = new TestGroup();
     group.lie('r2');
     group.lie('r3');
@@ -97,8 +97,8 @@ describe('a view change (4.4)', () => {
   });
 
   it.each([
-    ['follows who has left alone after a while, where answers take a quorum', true, 1],
-    ['follows nobody alone where f + 1 answers are enough', false, 0],
+    ['follows a single replica’s view change after a delay when the read-only optimisation is on', true, 1],
+    ['does not follow a single replica’s view change when the read-only optimisation is off', false, 0],
   ])('%s', (_what, readOnlyOptimisation, view) => {
     const group = new TestGroup(4, { readOnlyOptimisation });
     group.ask('client', 'r3');
@@ -112,7 +112,7 @@ describe('a view change (4.4)', () => {
     expect(group.state('r3').isActive).toBe(readOnlyOptimisation);
   });
 
-  it('follows those few to the least of their views, after the longest wait for one', () => {
+  it('follows fewer than f + 1 replicas to their lowest view after the maximum view timeout', () => {
     const group = new TestGroup(7, { readOnlyOptimisation: true });
     for (const [signer, view] of [
       ['r5', 4],
@@ -127,7 +127,7 @@ describe('a view change (4.4)', () => {
     expect(views).toEqual([0, 0, 3]);
   });
 
-  it('follows no liar to where no view is left after it', () => {
+  it('does not follow a Byzantine replica to the maximum view number', () => {
     const group = new TestGroup(4, { readOnlyOptimisation: true });
     group.lie('r3');
     group.say('r3', { type: 'viewChange', viewChange: viewChange('r3', counterMax) }, 'r0', 'r1', 'r2');
@@ -135,7 +135,7 @@ describe('a view change (4.4)', () => {
     expect(group.ids.map((id) => group.state(id).view)).toEqual([0, 0, 0, 0]);
   });
 
-  it('is joined by a replica that is far behind once f + 1 others have repeated it', () => {
+  it('joins a far higher view once f + 1 replicas have repeated their VIEW-CHANGE', () => {
     const group = new TestGroup();
     const view = 2 * jumpMax + 1;
     for (const replica of ['r2', 'r2', 'r2', 'r3', 'r3', 'r3'])
@@ -143,7 +143,7 @@ describe('a view change (4.4)', () => {
     expect(group.state('r0').view).toBe(view);
   });
 
-  it('is on disk before it is said, and after a restart the replica says it again and nothing in the old view', () => {
+  it('persists the view before sending VIEW-CHANGE, and resends it and ignores the old view after a restart', () => {
     const group = new TestGroup();
     group.order(1, 'r0');
     group.ask('client', 'r1');
@@ -163,7 +163,7 @@ describe('a view change (4.4)', () => {
     expect(group.underWay('prepare')).toEqual([]);
   });
 
-  it('does not begin a timer of its own before a quorum has come to the view', () => {
+  it('does not start the NEW-VIEW timer until a quorum has reached the view', () => {
     const group = new TestGroup();
     group.ask('client', 'r2');
     group.fire('r2', 'view');
@@ -172,10 +172,10 @@ describe('a view change (4.4)', () => {
     expect(group.timers('r2')).not.toContain('view');
   });
 
-  it('keeps what prepared at one replica before a partition', () => {
+  it('preserves a batch that prepared at only one replica', () => {
     const group = new TestGroup();
     const asked = group.ask('client', 'r0');
-    // Only r3 hears enough prepares; nobody hears a commit, and the primary is cut off then.
+    // Only r3 receives enough prepares, no replica receives a commit, and then the primary crashes.
     group.settle(
       ({ to, message }) => message.type !== 'commit' && (message.type !== 'prepare' || to === 'r3'),
     );
@@ -189,13 +189,14 @@ describe('a view change (4.4)', () => {
     expect(backups.map((id) => group.state(id).executed)).toEqual([2, 2, 2]);
   });
 
-  it('keeps the batch of a certificate, though a later view has another in its place, across a restart too', () => {
+  it('keeps a certificate’s batch across a restart even if a later view accepted another batch', () => {
     const group = new TestGroup();
     const asked = group.ask('client', 'r0');
     group.settle(
       ({ to, message }) => message.type !== 'commit' && (message.type !== 'prepare' || to === 'r3'),
     );
-    // r3 says nothing: view 1 begins without its certificate, and proposes something else. It hears no prepares of that.
+    // r3's messages are lost, so view 1 starts without its certificate and proposes another batch. r3
+    // receives no prepares for that batch.
     group.ask('other', 'r1', 'r2');
     for (const id of ['r1', 'r2']) group.fire(id, 'view');
     group.settle(({ from, to, message }) => from !== 'r3' && !(to === 'r3' && message.type === 'prepare'));
@@ -207,7 +208,7 @@ describe('a view change (4.4)', () => {
     expect(group.state('r3').slots[1]?.preparedBatch).toEqual([asked]);
   });
 
-  it('takes a pre-prepare that has overtaken the NEW-VIEW once that is here', () => {
+  it('accepts a pre-prepare that arrived before its NEW-VIEW once the NEW-VIEW arrives', () => {
     const group = new TestGroup();
     group.crash('r0');
     group.ask('client', ...backups);
@@ -220,13 +221,13 @@ describe('a view change (4.4)', () => {
     });
     expect(group.state('r3').isActive).toBe(false);
     expect(group.executed()).toEqual([0, 0, 0, 0]);
-    // It is needed for the quorum, and no status has told anybody that it lacks something.
+    // r3 is needed for the quorum, and no status message has triggered a retransmission.
     for (const flight of late) group.deliver(flight);
     group.settle();
     expect(backups.map((id) => group.state(id).executed)).toEqual([1, 1, 1]);
   });
 
-  it('writes no batch again that it has: a liar could have made that one write too large for any disk', () => {
+  it('does not write a stored batch to disk again in a new view', () => {
     const group = new TestGroup();
     const isAgreed = ({ message }: Flight): boolean => message.type !== 'commit';
     for (let i = 0; i < 8; i++) group.ask('client', ...group.ids);
@@ -239,13 +240,13 @@ describe('a view change (4.4)', () => {
     expect(group.written('r3').filter((key) => key.startsWith('accepted'))).toHaveLength(16);
   });
 
-  it('proposes again what the honest once accepted, by a certificate that one has kept back, though it keeps the batch to itself', () => {
+  it('re-proposes a batch from a withheld certificate even if the certificate’s holder withholds the batch', () => {
     const group = new TestGroup();
     const asked = group.ask('client', 'r0');
     group.settle(
       ({ to, message }) => message.type !== 'commit' && (message.type !== 'prepare' || to === 'r3'),
     );
-    // View 1 begins without r3's certificate, and the others accept something else, which does not prepare.
+    // View 1 starts without r3's certificate, and the others accept another batch, which does not prepare.
     group.ask('other', 'r1', 'r2');
     for (const id of ['r0', 'r1', 'r2']) group.fire(id, 'view');
     group.settle(
@@ -264,7 +265,7 @@ describe('a view change (4.4)', () => {
       (from === 'r3' && (message.type === 'batch' || message.type === 'prePrepare'));
     for (const id of ['r0', 'r2']) group.fire(id, 'view');
     group.settle((flight) => flight.to !== 'r3' && !isKeptBack(flight));
-    // What they had heard of the client is gone, too: the batch itself must have stayed.
+    // The restart also clears their pending requests, so the batch itself must have been persisted.
     for (const id of honest) {
       group.crash(id);
       group.restart(id);
@@ -274,7 +275,7 @@ describe('a view change (4.4)', () => {
     expect(honest.map((id) => group.state(id).executed)).toEqual([1, 1, 1]);
   });
 
-  it('fills a gap with the null request, which changes nothing', () => {
+  it('fills a gap in the sequence numbers with the null request', () => {
     const group = new TestGroup();
     group.ask('a', 'r0');
     group.ask('b', 'r0');
@@ -289,7 +290,7 @@ describe('a view change (4.4)', () => {
     expect(backups.map((id) => group.state(id).executed)).toEqual([3, 3, 3]);
   });
 
-  it('heals conflicting proposals of a primary that lied across a partition', () => {
+  it('recovers from a primary that sent conflicting proposals to two sides of a partition', () => {
     const group = new TestGroup(7);
     group.lie('r0');
     const honest = group.ids.slice(1);
@@ -306,7 +307,7 @@ describe('a view change (4.4)', () => {
     expect(honest.every((id) => group.state(id).executed >= 1)).toBe(true);
   });
 
-  it('asks again for what a replica has executed in an earlier view, since others need its word in this one', () => {
+  it('recovers lost votes for a batch executed in an earlier view, so that others can commit it in this view', () => {
     const group = new TestGroup(4, { viewTimeoutMs: 60_000, viewTimeoutMaxMs: 60_000 });
     group.ask('client', 'r0');
     group.settle(({ to, message }) => !(to === 'r2' && message.type === 'commit'));
@@ -322,7 +323,7 @@ describe('a view change (4.4)', () => {
     );
   });
 
-  it('goes on after a restart of everybody in the middle of it', () => {
+  it('completes a view change after all replicas restart in the middle of it', () => {
     const group = new TestGroup();
     group.order(2, 'r0');
     group.crash('r0');
@@ -339,9 +340,9 @@ describe('a view change (4.4)', () => {
     expect(backups.map((id) => group.state(id).executed)).toEqual([2, 2, 2]);
   });
 
-  it('is entered by who has asked for it anew after a restart, though it begins with what was said before', () => {
+  it('lets a restarted replica enter a view whose NEW-VIEW references its VIEW-CHANGE from before the restart', () => {
     const group = new TestGroup();
-    // r3 lacks the others' checkpoints, and asks for the view without them.
+    // r3 misses the other replicas' checkpoints, so its VIEW-CHANGE does not include them.
     group.order(4, 'r0', ({ to, message }) => to !== 'r3' || message.type !== 'checkpoint');
     group.crash('r0');
     group.ask('client', ...backups);
@@ -356,7 +357,7 @@ describe('a view change (4.4)', () => {
     group.restart('r3');
     const anew = own()?.latest;
     expect([before, anew].map((each) => each?.body.stable.sequence)).toEqual([0, 4]);
-    // Others pass on either.
+    // Other replicas may forward either VIEW-CHANGE.
     for (const each of [before, anew])
       if (each !== undefined) group.say('r1', { type: 'viewChange', viewChange: each }, 'r3');
     expect(own()).toEqual({ latest: anew, earlier: before });
@@ -366,7 +367,7 @@ describe('a view change (4.4)', () => {
     );
   });
 
-  it('reaches who has missed it by what others pass on, its primary being down by now', () => {
+  it('delivers the NEW-VIEW through backups to a replica that missed it, after the primary has crashed', () => {
     const group = new TestGroup(7);
     group.crash('r0');
     const others = group.ids.slice(1);
@@ -379,24 +380,24 @@ describe('a view change (4.4)', () => {
   });
 });
 
-describe('a view change that lies', () => {
+describe('a VIEW-CHANGE from a Byzantine replica', () => {
   const body = proposal(0, 1, [request('a', 1)]);
   it.each([
     ['too few prepares', certificate('r0', ['r2'], body)],
     ['the same backup twice', certificate('r0', ['r2', 'r2'], body)],
     ['the primary as a backup', certificate('r0', ['r0', 'r2'], body)],
-    ['strangers as backups', certificate('r0', ['x', 'r2'], body)],
-    ['the pre-prepare of no primary', certificate('r2', ['r1', 'r3'], body)],
+    ['prepares from non-replicas', certificate('r0', ['x', 'r2'], body)],
+    ['a pre-prepare from a backup', certificate('r2', ['r1', 'r3'], body)],
     [
-      'prepares of another batch',
+      'prepares for another batch',
       {
         ...certificate('r0', ['r1'], body),
         prepares: [prepare('r1', body), prepare('r2', proposal(0, 1, []))],
       },
     ],
-    ['a certificate of the view that is to begin', certificate('r1', ['r2', 'r3'], { ...body, view: 1 })],
+    ['a certificate from the view that it requests', certificate('r1', ['r2', 'r3'], { ...body, view: 1 })],
     ['a sequence number above the window', certificate('r0', ['r1', 'r2'], { ...body, sequence: 9 })],
-  ])('with %s counts for nothing', (_what, fabricated) => {
+  ])('is rejected if it has %s', (_what, fabricated) => {
     const group = new TestGroup();
     group.lie('r3');
     group.say('r3', { type: 'viewChange', viewChange: viewChange('r3', 1, [fabricated]) }, 'r1');
@@ -409,9 +410,9 @@ describe('a view change that lies', () => {
   it.each([
     ['too few statements', ['r1', 'r2'], 4],
     ['one replica’s statement twice', ['r1', 'r2', 'r2'], 4],
-    ['statements of strangers', ['r1', 'r2', 'x'], 4],
-    ['a place where no checkpoint is due', ['r1', 'r2', 'r3'], 3],
-  ])('about its stable checkpoint, with %s, counts for nothing', (_what, signers, sequence) => {
+    ['statements from non-replicas', ['r1', 'r2', 'x'], 4],
+    ['a sequence number that is not a checkpoint', ['r1', 'r2', 'r3'], 3],
+  ])('is rejected if its checkpoint proof has %s', (_what, signers, sequence) => {
     const group = new TestGroup();
     group.lie('r3');
     const checkpoint = { sequence, digest: 'd'.repeat(64) };
@@ -424,7 +425,7 @@ describe('a view change that lies', () => {
     expect(group.noted('view-change-refused')).toEqual(['r1']);
   });
 
-  it('is kept once for each replica, however many come', () => {
+  it('uses bounded memory however many are sent', () => {
     const group = new TestGroup();
     group.lie('r3');
     for (let view = 1; view <= 500; view++) {
@@ -435,7 +436,7 @@ describe('a view change that lies', () => {
     expect(group.state('r1').viewChanges['r3']?.latest.body.view).toBe(500);
   });
 
-  it('is kept with one from before it, by which a view may still begin', () => {
+  it('is stored together with one earlier VIEW-CHANGE from the same replica', () => {
     const group = new TestGroup(7);
     const views = [3, 2, 6, 4, 6].map((view) => {
       group.say('r3', { type: 'viewChange', viewChange: viewChange('r3', view) }, 'r1');
@@ -451,7 +452,7 @@ describe('a view change that lies', () => {
     ]);
   });
 
-  it('for a view that has passed counts for nothing, nor does one in this replica’s own name', () => {
+  it('is ignored if its view has already started or it is in the receiver’s own name', () => {
     const group = new TestGroup();
     group.say('r3', { type: 'viewChange', viewChange: viewChange('r1', 2) }, 'r1');
     expect(group.state('r1').viewChanges).toEqual({});
@@ -468,7 +469,7 @@ describe('a view change that lies', () => {
 });
 
 describe('the view timer', () => {
-  it('runs for one request after the other, for the first of them anew once that is executed', () => {
+  it('runs for one request at a time, and restarts for the next when that request is executed', () => {
     const group = new TestGroup(4, { viewTimeoutMs: 1_000 });
     group.order(1, 'r0');
     expect(group.timers('r1')).not.toContain('view');
@@ -482,7 +483,7 @@ describe('the view timer', () => {
     expect(group.runsMs('r1', 'view')).toBe(1_000);
   });
 
-  it('that ends after its view has changes nothing', () => {
+  it('has no effect when it fires after its view has ended', () => {
     const group = new TestGroup();
     group.ask('client', ...group.ids);
     for (const id of backups) group.fire(id, 'view');
@@ -491,7 +492,7 @@ describe('the view timer', () => {
     expect(group.ids.map((id) => [group.state(id).view, group.state(id).isActive])).toEqual(
       group.ids.map(() => [1, true]),
     );
-    // Nobody else waits for the next one.
+    // No other replica is waiting for the next view.
     group.ask('client', 'r2');
     for (let i = 0; i < 2; i++) group.fire('r2', 'view');
     expect(group.state('r2')).toMatchObject({ view: 2, isActive: false });

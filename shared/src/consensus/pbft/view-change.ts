@@ -10,10 +10,13 @@ import { slotsOf } from './slots.js';
 import type { PbftState } from './state.js';
 import { broadcast, isPrimary, recordView, type Step, statementOf, viewTimer } from './step.js';
 
-/** Why a replica leaves a view. */
+/** The reason why a replica starts a view change. */
 type Reason = 'request-not-executed' | 'no-new-view' | 'others-left' | 'one-left-alone' | 'new-view-refused';
 
-/** 4.4: asks for a view. From now on nothing of an earlier one is accepted, after a restart neither. */
+/**
+ * Leaves the current view and broadcasts VIEW-CHANGE for `view` (section 4.4). From then on the replica
+ * accepts no messages of earlier views, even after a restart.
+ */
 export function startViewChange(step: Step, view: Reign, reason: Reason): void {
   const { state } = step;
   state.view = view;
@@ -29,7 +32,10 @@ export function startViewChange(step: Step, view: Reign, reason: Reason): void {
   afterViewChanges(step);
 }
 
-/** The own VIEW-CHANGE for the view that is waited for: everything that prepared here above the stable checkpoint. */
+/**
+ * Creates and stores this replica's VIEW-CHANGE for the pending view, with all prepared certificates above
+ * the stable checkpoint.
+ */
 export function ownViewChange(state: PbftState): SignedViewChange {
   const { view, stable, self } = state;
   const prepared: PreparedCertificate[] = [];
@@ -41,7 +47,7 @@ export function ownViewChange(state: PbftState): SignedViewChange {
   return viewChange;
 }
 
-/** Somebody asks for a view, or somebody passes on that it did; it counts when its certificates hold. */
+/** Handles a VIEW-CHANGE, received directly or forwarded. It counts only if its certificates are valid. */
 export function onViewChange(step: Step, viewChange: SignedViewChange): void {
   const { state } = step;
   const { signer, body } = viewChange;
@@ -56,7 +62,10 @@ export function onViewChange(step: Step, viewChange: SignedViewChange): void {
   afterViewChanges(step);
 }
 
-/** Of each replica the newest, and one that came before it, by which a view may still begin here. */
+/**
+ * Stores a VIEW-CHANGE. For each replica, the latest is kept along with one earlier one, which a NEW-VIEW may
+ * still reference.
+ */
 function keepViewChange(state: PbftState, viewChange: SignedViewChange): void {
   const { signer, body } = viewChange;
   const known = state.viewChanges[signer];
@@ -65,7 +74,8 @@ function keepViewChange(state: PbftState, viewChange: SignedViewChange): void {
     return;
   }
   const { latest } = known;
-  // A restarted replica has asked anew, and the view may begin with what it had said before.
+  // After a restart this replica creates a new VIEW-CHANGE, but the NEW-VIEW may reference the one from
+  // before the restart.
   const isOwnOfBefore = signer === state.self && viewChangeDigest(latest) !== viewChangeDigest(viewChange);
   if (body.view < latest.body.view || isOwnOfBefore) known.earlier = viewChange;
   else if (body.view === latest.body.view) known.latest = viewChange;
@@ -77,11 +87,15 @@ function afterViewChanges(step: Step): void {
   beginViewIfAgreed(step);
   const { state } = step;
   if (state.isActive || state.timer === 'new-view') return;
-  // 4.5.2: not before a quorum has come to it, or this replica would run ahead of all others.
+  // Section 4.5.2: start the timer only once a quorum has reached this view. Otherwise this replica would run
+  // ahead of the others.
   if (countFrom(state, state.view) >= state.group.quorum) startTimer(step, 'new-view');
 }
 
-/** 4.5.2: an honest replica is among f + 1 that have gone on, so there is a reason to: to the least of their views. */
+/**
+ * Joins a view change once f + 1 replicas have moved to later views, because at least one of them is correct
+ * (section 4.5.2). Moves to the lowest of their views, and returns whether it did.
+ */
 function join(step: Step): boolean {
   const { state } = step;
   const later = laterViews(state);
@@ -90,7 +104,7 @@ function join(step: Step): boolean {
   return true;
 }
 
-/** The views that others have asked for beyond this one. */
+/** Returns the views later than the current one for which other replicas have sent VIEW-CHANGE. */
 function laterViews({ viewChanges, view, group, self }: PbftState): readonly Reign[] {
   return group.replicas.flatMap((replica) => {
     const asked = viewChanges[replica]?.latest.body.view ?? 0;
@@ -99,8 +113,9 @@ function laterViews({ viewChanges, view, group, self }: PbftState): readonly Rei
 }
 
 /**
- * Where every answer takes a quorum (5.1.3) a client may need the word of one that has left the view alone, and executes nothing in it. So the
- * others follow, after the longest wait for a view: a liar can't make them change views any faster.
+ * Follows a replica that has left the view alone, if the read-only optimisation is on. Clients then need a
+ * quorum of replies (section 5.1.3), and that replica executes nothing. The others wait for the maximum view
+ * timeout first, which limits how often a Byzantine replica can force view changes.
  */
 export function followWhoLeftAlone(step: Step): void {
   const { state, now } = step;
@@ -113,7 +128,7 @@ export function followWhoLeftAlone(step: Step): void {
   startViewChange(step, Math.min(...later), 'one-left-alone');
 }
 
-/** Replicas that have asked for this view or a later one. */
+/** Counts the replicas that have sent VIEW-CHANGE for this view or a later one. */
 function countFrom({ viewChanges, group }: PbftState, view: Reign): number {
   return group.replicas.filter((replica) => (viewChanges[replica]?.latest.body.view ?? -1) >= view).length;
 }
@@ -122,11 +137,14 @@ export function onNewView(step: Step, newView: SignedNewView): void {
   const { state } = step;
   const verdict = judgeNewView(step, newView);
   if (verdict !== 'refused' || newView.body.view !== state.view) return;
-  // Its primary has signed what V does not demand: nothing better is to be expected of it.
+  // The primary has signed an invalid NEW-VIEW, so it is faulty. Move to the next view immediately.
   startViewChange(step, state.view + 1, 'new-view-refused');
 }
 
-/** 4.4, 4.5.2: a request was not executed in time, or the new view has not begun in time. */
+/**
+ * Starts a view change because a request was not executed in time or a NEW-VIEW did not arrive in time
+ * (sections 4.4 and 4.5.2).
+ */
 export function onViewTimeout(step: Step): void {
   const { state } = step;
   const { timer } = state;
@@ -138,14 +156,18 @@ export function onViewTimeout(step: Step): void {
 }
 
 /**
- * A backup leaves its primary. A primary leaves its own view where a backup has left it before, though f + 1 have not: without that one
- * no quorum may be left to execute what it waits for, and who has executed it already has no reason to leave.
+ * Returns whether a request timeout starts a view change. At a backup it always does. The primary leaves its
+ * own view only if a backup has already left, because the rest may no longer form a quorum and replicas that
+ * have executed the request will not time out.
  */
 function mayLeave(state: PbftState): boolean {
   return !isPrimary(state) || laterViews(state).length > 0;
 }
 
-/** 4.4: a replica waits for one request at a time; when that one is executed, for the next. The primary too: see `mayLeave`. */
+/**
+ * Keeps the view timer running for one pending request at a time (section 4.4). The primary runs the timer
+ * too; see `mayStartViewChange`.
+ */
 export function watchRequests(step: Step): void {
   const { state } = step;
   if (!state.isActive) return;
@@ -159,7 +181,7 @@ export function watchRequests(step: Step): void {
   state.timed = { client, number: body.number, remindAt: step.now + afterMs / 2 };
 }
 
-/** Answers with how long it waits, in ms. */
+/** Starts the view timer with exponential backoff, and returns the timeout in milliseconds. */
 function startTimer(step: Step, timer: 'request' | 'new-view'): number {
   const { state } = step;
   const { viewTimeoutMs, viewTimeoutMaxMs } = state.options;

@@ -5,9 +5,12 @@ import type { Sent } from './client-state.js';
 type Votes = Sent['votes'][number];
 
 /**
- * The result that is certain, or null. f + 1 equal answers hold an honest one (4.1). What is tentative, or read from a
- * store without being ordered, takes a quorum of equal ones (5.1.2, 5.1.3), the tentative of one view: only there has it prepared at a quorum.
- * So does every answer where reads are not ordered: else a read could miss a write that only f + 1 have carried out.
+ * Returns the result that enough replicas agree on, or null. Normally f + 1 matching replies suffice, because
+ * one of them is from a correct replica (section 4.1).
+ *
+ * Tentative replies need a quorum from the same view (section 5.1.2). With the read-only optimisation all
+ * replies need a quorum, because a read could otherwise miss a write that only f + 1 replicas have executed
+ * (section 5.1.3).
  */
 export function agreedOn(group: Group, votes: Votes, needsQuorum: boolean): Uint8Array | null {
   const all = Object.values(votes);
@@ -21,7 +24,10 @@ export function agreedOn(group: Group, votes: Votes, needsQuorum: boolean): Uint
   return null;
 }
 
-/** The newest view that f + 1 replicas have reached: no liar alone makes a client turn to it. */
+/**
+ * Returns the highest view that at least f + 1 replicas have reported, so that Byzantine replicas alone
+ * cannot redirect the client.
+ */
 export function viewOf(group: Group, views: { readonly [replica: NodeId]: Reign }): Reign {
   const known = Object.values(views).sort((a, b) => b - a);
   return known[group.faults] ?? 0;

@@ -16,8 +16,8 @@ import {
   step,
 } from './testing/index.js';
 
-describe('a configuration is in force as soon as it is in the log (section 6)', () => {
-  it('at a follower too, and goes with its entry when that is cut', () => {
+describe('the latest configuration in the log (section 6)', () => {
+  it('takes effect on a follower when appended, and is rolled back when its entry is truncated', () => {
     const state = server({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] });
     deliver(state, 'b', append([entry(1, stable('a', 'd'))], { prevLogIndex: 1, prevLogTerm: 1 }));
     expect(state).toMatchObject({ configuration: stable('a', 'd'), commitIndex: 0 });
@@ -26,7 +26,7 @@ describe('a configuration is in force as soon as it is in the log (section 6)', 
     expect(notes(effects)).toContainEqual({ code: 'configuration-rolled-back', data: { voters: 'a b c' } });
   });
 
-  it('several that are cut leave the one before all of them', () => {
+  it('reverts to the last remaining configuration when several are truncated', () => {
     const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] });
     const entries = [entry(1, stable('a', 'b')), entry(1, stable('a')), entry(1, stable('a', 'd'))];
     deliver(state, 'b', append(entries));
@@ -34,7 +34,7 @@ describe('a configuration is in force as soon as it is in the log (section 6)', 
     expect(state.configuration).toEqual(stable('a', 'b'));
   });
 
-  it('after a restart as before it', () => {
+  it('is restored from the log after a restart', () => {
     const disk = {
       values: { hardState: { currentTerm: 1, votedFor: null } },
       log: [{ index: 1, value: entry(1, stable('a', 'd')) }],
@@ -46,7 +46,7 @@ describe('a configuration is in force as soon as it is in the log (section 6)', 
   });
 });
 
-it('of configurations that have been applied the last one is remembered, since nothing can bring back those before', () => {
+it('prunes configurations older than the last applied one', () => {
   const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] });
   const entries = [entry(1, stable('a', 'b')), entry(1, stable('a', 'b', 'c')), entry(1, stable('a', 'c'))];
   deliver(state, 'b', append(entries, { leaderCommit: 2 }));
@@ -58,7 +58,7 @@ it('of configurations that have been applied the last one is remembered, since n
 });
 
 describe('snapshots and configurations', () => {
-  it('a snapshot carries the configuration of its index, not one that the log holds behind it', () => {
+  it('stores the configuration at the snapshot index, not a later one from the log', () => {
     const state = server(
       { currentTerm: 1, voters: ['a', 'b', 'c'] },
       { snapshotEveryEntries: 2, snapshotTrailingEntries: 0 },
@@ -78,7 +78,7 @@ describe('snapshots and configurations', () => {
     ]);
   });
 
-  it('a joint one is in force again after a restart from such a snapshot, and the log goes on from it', () => {
+  it('restores a joint configuration from a snapshot and falls back to it after a truncation', () => {
     const passed = joint(['a', 'b', 'c'], ['a', 'd']);
     const configuration = { term: 1, index: 1, configuration: passed };
     const meta = { lastIncludedTerm: 1, configuration, compactedIndex: 2, compactedTerm: 1 };
@@ -94,7 +94,7 @@ describe('snapshots and configurations', () => {
     expect(state.configuration).toEqual(passed);
   });
 
-  it('an installed one puts its own in force, and keeps those that the log holds behind it', () => {
+  it('adopts the configuration of an installed snapshot and keeps later configurations in the log', () => {
     const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] });
     deliver(state, 'b', append([command(1), command(1), entry(1, stable('a', 'e'))]));
     persisted(state, 1);
@@ -114,8 +114,8 @@ describe('snapshots and configurations', () => {
   });
 });
 
-describe('what a server shows of its configuration', () => {
-  it('voters and learners, and the incoming voters while two configurations overlap', () => {
+describe('the observed configuration', () => {
+  it('lists voters and learners, and incoming voters during joint consensus', () => {
     const learning = raftServer.observe(holding({ voters: ['a', 'b'], incoming: null, learners: ['c'] }));
     expect(learning).toMatchObject({ voters: ['a', 'b'], learners: ['c'] });
     expect(learning.incoming).toBeUndefined();

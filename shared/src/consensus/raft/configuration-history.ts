@@ -4,9 +4,9 @@ import { type Configuration, type ConfigurationAt, isVoter, votersOf } from './c
 import type { RaftState } from './state.js';
 
 /**
- * Section 6: "a server always uses the latest configuration in its log, regardless of whether the entry is committed".
- * `configurations` are those of the log, oldest first, behind the one that a snapshot or the run's start gave: an entry that
- * is cut off takes its configuration with it.
+ * Adds a configuration from the log and makes it current. Section 6: "a server always uses the latest
+ * configuration in its log, regardless of whether the entry is committed". Earlier ones stay in
+ * `configurations`, so that truncating the log can restore them.
  */
 export function enterConfiguration(
   state: RaftState,
@@ -19,7 +19,10 @@ export function enterConfiguration(
   state.configuration = configuration;
 }
 
-/** The entries from `index` on are gone. Answers true when another configuration is in force by that. */
+/**
+ * Drops the configurations at or after `index` when the log is truncated. Returns true if the current
+ * configuration changed.
+ */
 export function rollBackTo(state: RaftState, index: Index): boolean {
   const { configurations } = state;
   const before = configurations.length;
@@ -28,17 +31,20 @@ export function rollBackTo(state: RaftState, index: Index): boolean {
   return configurations.length < before;
 }
 
-/** A snapshot takes the place of the log up to `index`; configurations behind it stay where the log behind it does. */
+/**
+ * Resets the configuration history to that of a snapshot at `index`. Later configurations are retained if
+ * `keepSuffix` is true.
+ */
 export function startFrom(state: RaftState, base: ConfigurationAt, index: Index, keepSuffix: boolean): void {
   const later = keepSuffix ? state.configurations.filter((entered) => entered.index > index) : [];
   state.configurations.splice(0, Number.POSITIVE_INFINITY, base, ...later);
   state.configuration = latestOf(state.configurations).configuration;
 }
 
-/** The configuration that the log has at `index`: what a snapshot of that index must carry. */
+/** Returns the configuration in effect at `index`, which a snapshot at that index must include. */
 export function inForceAt({ configurations }: RaftState, index: Index): ConfigurationAt {
   const found = configurations.findLast((entered) => entered.index <= index);
-  assert(found !== undefined, 'the configuration of what is committed is known');
+  assert(found !== undefined, 'the configuration at a committed index is known');
   return found;
 }
 
@@ -47,8 +53,9 @@ export function latestConfiguration({ configurations }: RaftState): Configuratio
 }
 
 /**
- * Whether this node may have to lead: it votes in a configuration that is not known to be superseded. One whose log ends in
- * a C_new without it must still stand (dissertation 4.2.2), for it may be the only one that has that entry.
+ * Returns whether this node may start an election, which requires it to be a voter in the last committed
+ * configuration or a later one. A node removed by an uncommitted C_new qualifies, because it may be the only
+ * one with that entry (dissertation 4.2.2).
  */
 export function mayBeCandidate(state: RaftState): boolean {
   const committed = inForceAt(state, state.commitIndex).index;
@@ -57,7 +64,7 @@ export function mayBeCandidate(state: RaftState): boolean {
   );
 }
 
-/** The servers that clients may turn to, committed or not: one of them knows more. */
+/** Returns the id and the voters of the latest configuration, committed or not, for clients to contact. */
 export function serversOf(state: RaftState): {
   readonly configuration: ConfigurationId;
   readonly servers: readonly NodeId[];
@@ -75,6 +82,6 @@ function forgetBefore({ configurations }: RaftState, index: Index): void {
 
 function latestOf(configurations: readonly ConfigurationAt[]): ConfigurationAt {
   const latest = configurations.at(-1);
-  assert(latest !== undefined, 'there is always a configuration');
+  assert(latest !== undefined, 'the configuration history is not empty');
   return latest;
 }

@@ -11,13 +11,13 @@ const configurations = fc.record({
 });
 const valuesOf = fc.array(fc.nat(6), { minLength: nodes.length, maxLength: nodes.length });
 
-it('who votes in both of two configurations that overlap is one server', () => {
+it('lists a server that is in both halves of a joint configuration only once', () => {
   const configuration = { voters: ['a', 'b', 'c'], incoming: ['b', 'c', 'd'], learners: [] };
   expect(othersOf(configuration, 'b')).toEqual(['a', 'c', 'd']);
 });
 
-describe('quorums of a configuration', () => {
-  it('any two have a voter in common, on each side of a joint one', () => {
+describe('configuration quorums', () => {
+  it('any two quorums share a voter in each half of a joint configuration', () => {
     fc.assert(
       fc.property(configurations, fc.subarray(nodes), fc.subarray(nodes), (configuration, a, b) => {
         const isOne = (set: readonly string[]): boolean =>
@@ -30,7 +30,7 @@ describe('quorums of a configuration', () => {
     );
   });
 
-  it('what one has reached is the largest value that a quorum is at or above, learners aside', () => {
+  it('quorumValue returns the largest value that a quorum has reached, ignoring learners', () => {
     fc.assert(
       fc.property(configurations, valuesOf, (configuration, values) => {
         const valueAt = (node: string): number => values[nodes.indexOf(node)] ?? 0;

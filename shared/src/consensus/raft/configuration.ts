@@ -2,15 +2,15 @@ import { majority, type NodeId, reachedBy } from '../../core/index.js';
 import type { ConfigurationId } from '../client/index.js';
 
 /**
- * The servers that take part. Every count of votes and of copies goes through this file, so that it alone knows what a quorum is:
- * a majority of `voters` and, while two configurations overlap (section 6: C_old,new), one of `incoming` as well.
+ * A Raft cluster configuration. A quorum is a majority of `voters` and, in a joint configuration (C_old,new
+ * in section 6), also a majority of `incoming`. All quorum calculations are in this file.
  */
 export type Configuration = {
-  /** C_old while `incoming` is set. */
+  /** The voting members. This is C_old while `incoming` is set. */
   readonly voters: readonly NodeId[];
-  /** C_new of a joint configuration; null outside of one. */
+  /** C_new in a joint configuration, otherwise null. */
   readonly incoming: readonly NodeId[] | null;
-  /** They receive the log, and neither vote nor count (dissertation 4.2.1). */
+  /** Non-voting members, which receive the log but do not count towards a quorum (dissertation 4.2.1). */
   readonly learners: readonly NodeId[];
 };
 
@@ -24,28 +24,28 @@ export function isVoter({ voters, incoming }: Configuration, node: NodeId): bool
   return voters.includes(node) || (incoming?.includes(node) ?? false);
 }
 
-/** All servers whose votes and copies may count, each once. */
+/** Returns the voters of both halves of a configuration, without duplicates. */
 export function votersOf({ voters, incoming }: Configuration): readonly NodeId[] {
   if (incoming === null) return voters;
   return [...voters, ...incoming.filter((node) => !voters.includes(node))];
 }
 
-/** The servers that a candidate asks for votes. */
+/** Returns the servers from which a candidate requests votes. */
 export function otherVoters(configuration: Configuration, self: NodeId): readonly NodeId[] {
   return votersOf(configuration).filter((voter) => voter !== self);
 }
 
-/** The servers that a leader sends its log to: the other voters, and the learners. */
+/** Returns the servers to which a leader replicates its log: the other voters and the learners. */
 export function othersOf(configuration: Configuration, self: NodeId): readonly NodeId[] {
   return [...votersOf(configuration), ...configuration.learners].filter((node) => node !== self);
 }
 
-/** True when those for whom `holds` is true are a quorum. */
+/** Returns whether the nodes that satisfy `predicate` form a quorum. */
 export function isQuorum({ voters, incoming }: Configuration, holds: (node: NodeId) => boolean): boolean {
   return isMajority(voters, holds) && (incoming === null || isMajority(incoming, holds));
 }
 
-/** The largest value that a quorum has reached. */
+/** Returns the largest value, such as a match index, that a quorum of nodes has reached. */
 export function reachedByQuorum(
   { voters, incoming }: Configuration,
   value: (node: NodeId) => number,
@@ -54,7 +54,7 @@ export function reachedByQuorum(
   return incoming === null ? reached : Math.min(reached, reachedByMajority(incoming, value));
 }
 
-/** The order of voters says nothing. */
+/** Returns whether two lists contain the same nodes, in any order. */
 export function areSameNodes(a: readonly NodeId[], b: readonly NodeId[]): boolean {
   return a.length === b.length && a.every((node) => b.includes(node));
 }

@@ -8,7 +8,7 @@ import type { LeaderRole, RaftState } from './state.js';
 import { type Step, send } from './step.js';
 import { onTransferLeadership } from './transfer.js';
 
-/** An administrator's request: passed on to who leads, like a client's. */
+/** Handles an administrator's request on the leader, or forwards it to the leader from another server. */
 export function onControlRequest(step: Step, message: ControlRequest): void {
   const { role } = step.state;
   const { client, hops, request, configuration } = message;
@@ -19,7 +19,10 @@ export function onControlRequest(step: Step, message: ControlRequest): void {
   send(step, leader, { ...message, hops: hops + 1 });
 }
 
-/** The leader takes requests of others from voters alone: beside any other server a client is told who leads, and asks itself. */
+/**
+ * Returns the leader to forward a request to, or null if the client must retry by itself. Only voters
+ * forward, because the leader accepts forwarded requests only from voters.
+ */
 export function passesOnTo({ configuration, self, leader }: RaftState, hops: number): NodeId | null {
   return hops < hopsMax && isVoter(configuration, self) ? leader : null;
 }
@@ -35,7 +38,10 @@ function onControl(step: Step, leader: LeaderRole, message: ControlRequest): voi
   }
 }
 
-/** Dissertation 6.1: a client that knows an older configuration learns who serves now, and so whose answers to believe. */
+/**
+ * Sends the current servers to a client whose configuration is out of date, so that it knows whose responses
+ * to accept (dissertation 6.1).
+ */
 export function tellServers(step: Step, client: NodeId, known: ConfigurationId): void {
   const { state } = step;
   if (!isNewer(latestConfiguration(state), known)) return;

@@ -2,7 +2,7 @@ import type { MessageInfo } from '../../core/index.js';
 import { describeClientMessage } from '../client/index.js';
 import type { RaftMessage } from './messages.js';
 
-/** A message as the screen shows it. */
+/** Summarises a Raft message for display. */
 export function describe(message: RaftMessage): MessageInfo {
   const { type } = message;
   const kind = type.charAt(0).toUpperCase() + type.slice(1);

@@ -2,7 +2,10 @@ import { nextChance, nextInt, pick, type RandomState } from '../../core/index.js
 import { drawClientOptions } from '../client/index.js';
 import { parseOptions, type RaftOptions, ranges } from './options.js';
 
-/** Each of these is at one of its ends in so many seeds: half of all seeds have one or more. */
+/**
+ * Probability that each option below is set to its minimum or maximum. About half of all seeds have at least
+ * one such option.
+ */
 const endChance = 0.05;
 const drawnToTheirEnds = [
   'clockDriftPercent',
@@ -20,11 +23,11 @@ const drawnToTheirEnds = [
 ] as const;
 
 /**
- * Options for one seed of the simulator, over all that they allow: mostly small batches, windows and logs, so that what a
- * class would see once in a month happens in each run. Batches of one are drawn too: larger ones hide entries of old terms.
+ * Samples Raft options for a simulation. Most samples use small batches, windows and logs, so that rare paths
+ * run often. Batches of one are included, because larger batches hide bugs with entries from old terms.
  *
- * Two things are left out. Times end at a few seconds, for longer ones are the same run in slow motion. Election timeouts
- * are never all equal, since split votes may then go on for ever (5.2).
+ * Timeouts are capped, since longer ones give the same run more slowly. The election timeout range is never
+ * empty, since split votes could then repeat for ever (section 5.2).
  */
 export function drawOptions(random: RandomState): RaftOptions {
   const leaseReads = nextChance(random, 0.4);
@@ -53,12 +56,13 @@ export function drawOptions(random: RandomState): RaftOptions {
 }
 
 function drawTimes(random: RandomState, leaseReads: boolean): Partial<RaftOptions> {
-  // Long leases as often as short ones: what an old leader answers under one shows once the next has committed meanwhile.
+  // Long leases give a new leader time to commit while the old leader still serves reads, which exposes stale
+  // reads.
   const isLong = !nextChance(random, leaseReads ? 0.5 : 0.8);
   const usualMs = isLong ? nextInt(random, 300, 1_500) : nextInt(random, 100, 300);
   const electionTimeoutMinMs = nextChance(random, endChance) ? ranges.electionTimeoutMinMs.min : usualMs;
-  // Where timeouts lie far apart, a leader that is cut off believes in itself long after another was elected: only its lease,
-  // or the lack of it, keeps it from answering.
+  // With a wide timeout range, a partitioned leader stays in its role long after it is replaced. Only the
+  // lease then prevents stale reads.
   const isWide = nextChance(random, leaseReads ? 0.7 : 0.2);
   const spreadMs = isWide ? nextInt(random, 300, 2_000) : nextInt(random, 20, 300);
   const heartbeatMaxMs = Math.floor(electionTimeoutMinMs / 2);

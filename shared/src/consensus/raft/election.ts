@@ -15,7 +15,10 @@ import type {
 import type { CandidateRole, Role, Votes } from './state.js';
 import { persistHardState, resetElectionTimer, type Step, send } from './step.js';
 
-/** Section 5.2: no word of a leader for a whole election timeout. */
+/**
+ * Starts a PreVote or an election after a whole election timeout without a message from the leader (section
+ * 5.2).
+ */
 export function onElectionTimeout(step: Step): void {
   const { state } = step;
   if (state.role.name === 'leader') return;
@@ -37,7 +40,10 @@ function noteFailed(step: Step, role: Role): void {
   note(step, role.name === 'candidate' ? 'election-not-won' : 'pre-vote-not-won', data);
 }
 
-/** Dissertation 9.6: asks whether an election could be won, and disturbs nobody by it. */
+/**
+ * Starts a PreVote, which checks whether this node could win an election without increasing any term
+ * (dissertation 9.6).
+ */
 function startPreVote(step: Step): void {
   const { state } = step;
   resetElectionTimer(step);
@@ -51,9 +57,9 @@ function startPreVote(step: Step): void {
 }
 
 /**
- * Section 5.2: raises the term, votes for itself, resets its election timer and asks the others; all durable before anybody
- * hears of it. Behind the last exact number there is no term, and nobody would read one: no honest server comes there, but
- * one that lies can take all others along.
+ * Starts an election (section 5.2): increments the term, votes for this node, resets the election timer and
+ * requests votes once the new term is durable. No election starts at the maximum safe integer, a term that
+ * only a Byzantine node can bring about.
  */
 function startElection(step: Step, leadershipTransfer = false): void {
   const { state } = step;
@@ -75,8 +81,8 @@ function lastLogOf(log: logs.Log): Pick<RequestVote, 'lastLogIndex' | 'lastLogTe
 }
 
 /**
- * Dissertation 3.10: the leader has brought this server up to date and wants it to lead. No pre-vote: others hear the leader
- * still, and would refuse.
+ * Starts an election immediately because the leader is transferring leadership to this node (dissertation
+ * 3.10). It skips PreVote, which the other servers would reject while the leader is active.
  */
 export function onTimeoutNow(step: Step, from: NodeId): void {
   const { state } = step;
@@ -85,7 +91,7 @@ export function onTimeoutNow(step: Step, from: NodeId): void {
   startElection(step, true);
 }
 
-/** The candidate's own vote counts when it is durable, like everybody's. */
+/** Counts the candidate's own vote once that vote is durable. */
 export function onOwnVote(step: Step, { votes, ownVote }: CandidateRole, write: WriteId): void {
   if (write < ownVote) return;
   votes[step.state.self] = 'yes';
@@ -96,7 +102,7 @@ function wins(step: Step, votes: Votes): boolean {
   return isQuorum(step.state.configuration, (node) => votes[node] === 'yes');
 }
 
-/** Answers whatever its sender's term: this node's own term and vote are not touched. */
+/** Handles a PreVote request of any term. It does not change this node's term or vote. */
 export function onRequestPreVote(step: Step, from: NodeId, message: RequestPreVote): void {
   const { state } = step;
   const refusal = refusalOf(step, from, message);
@@ -114,7 +120,7 @@ export function onRequestPreVoteResponse(step: Step, from: NodeId, message: Requ
   if (wins(step, role.votes)) startElection(step);
 }
 
-/** RequestVote, receiver's side (Figure 2); its term is this node's by now. */
+/** Handles a RequestVote RPC (Figure 2). The caller has already brought this node's term up to date. */
 export function onRequestVote(step: Step, from: NodeId, message: RequestVote): void {
   const { state } = step;
   const { votedFor, currentTerm: term } = state;
@@ -140,9 +146,9 @@ export function onRequestVoteResponse(step: Step, from: NodeId, message: Request
 type Refusal = 'older-term' | 'already-voted' | 'leader-heard' | 'log-older' | 'log-shorter';
 
 /**
- * Why this server may not help `candidate` to lead now, or null when it may: the one place that says so, for pre-votes, for
- * votes and for its own elections. A leader that was heard comes first, whatever the terms are (dissertation 4.2.3): its
- * lease rests on that. Only an election that the leader itself asked for is free of it.
+ * Returns the reason to reject `candidate`, or null to grant the vote. It applies to pre-votes, votes and
+ * this node's own elections. An active leader takes precedence over a higher term (dissertation 4.2.3), which
+ * leases depend on, except during a leadership transfer.
  */
 function refusalOf(step: Step, candidate: NodeId, request: RequestPreVote | RequestVote): Refusal | null {
   const { currentTerm, votedFor, log } = step.state;
@@ -150,9 +156,9 @@ function refusalOf(step: Step, candidate: NodeId, request: RequestPreVote | Requ
   if (term < currentTerm) return 'older-term';
   const isVote = request.type === 'requestVote';
   if (hearsLeader(step, candidate) && !(isVote && request.leadershipTransfer)) return 'leader-heard';
-  // 5.2: one vote in a term, first come, first served.
+  // Section 5.2: one vote per term, first come, first served.
   if (isVote && votedFor !== null && votedFor !== candidate) return 'already-voted';
-  // 5.4.1: whoever is up to date with a quorum has everything that was committed.
+  // Section 5.4.1: a log that is as up to date as a quorum's contains every committed entry.
   if (logs.isUpToDate(log, lastLogTerm, lastLogIndex)) return null;
   return lastLogTerm < logs.lastTerm(log) ? 'log-older' : 'log-shorter';
 }
@@ -164,8 +170,9 @@ function hearsLeader({ state, now }: Step, candidate: NodeId): boolean {
 }
 
 /**
- * With leases, a promise to the leader binds this server's own election as well. Its timer never runs out before the promise
- * does, but somebody can fire it by hand in a paused lab. Without leases that only shows how the others refuse.
+ * Returns whether this node's lease grant forbids it to start an election. The election timer normally
+ * outlasts the grant, but a user can fire it by hand in a paused cluster. Without leases the election
+ * proceeds and the other servers reject it.
  */
 function refusesItself(step: Step): boolean {
   const { options, self, currentTerm: term, log } = step.state;
@@ -176,8 +183,8 @@ function refusesItself(step: Step): boolean {
 }
 
 /**
- * Dissertation 4.2.3: the term of a candidate that is refused because a leader is heard is not taken over either, for it
- * would depose that leader. Such a request is not answered.
+ * Returns whether a higher-term RequestVote must be ignored because a leader is active (dissertation 4.2.3).
+ * Adopting its term would depose that leader, so the request gets no response.
  */
 export function isDisruptive(step: Step, from: NodeId, message: ServerMessage): boolean {
   if (message.type !== 'requestVote' || message.term <= step.state.currentTerm) return false;
@@ -197,7 +204,10 @@ function noteVote(
   else note(step, `${kind}-refused`, { to, term, reason: refusal });
 }
 
-/** The node slept: the leader that it had heard may have been replaced. Only a lease is waited out. */
+/**
+ * Reverts to follower after the node has slept, because the leader may have changed. With lease reads on, the
+ * node first waits out a whole grant.
+ */
 export function forgetLeader(step: Step): void {
   const { state, now } = step;
   state.guard = noGuard;

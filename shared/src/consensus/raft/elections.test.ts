@@ -38,7 +38,7 @@ const hardState = (currentTerm: number, votedFor: string | null) => ({
 const electionTimer = { type: 'setTimer', timer: 'election', afterMs: 150 };
 
 describe('terms (5.1: "if a server’s current term is smaller, it updates its current term to the larger value")', () => {
-  it('a follower takes over a higher term, and forgets its vote, before it answers', () => {
+  it('a follower persists a higher term and clears its vote before it responds', () => {
     const state = server({ currentTerm: 1, votedFor: 'c' });
     expect(acts(deliver(state, 'b', heartbeat(3)))).toEqual([
       { type: 'persist', write: 1, ops: [hardState(3, null)] },
@@ -61,7 +61,7 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
     expect(state.role).toEqual({ name: 'follower' });
   });
 
-  it('a leader that sees a higher term becomes a follower, with an election timer again', () => {
+  it('a leader that sees a higher term becomes a follower and restarts its election timer', () => {
     const state = lead(server({ currentTerm: 1 }));
     const effects = deliver(state, 'b', {
       type: 'appendEntriesResponse',
@@ -83,7 +83,7 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
     ]);
   });
 
-  it('a request of a stale term is rejected, with the term that makes its sender step down', () => {
+  it('rejects a request with a stale term and includes the current term in the response', () => {
     const state = server({ currentTerm: 5 });
     expect(acts(deliver(state, 'b', heartbeat(4)))).toEqual([
       {
@@ -106,20 +106,20 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
     expect(state.leader).toBeNull();
   });
 
-  it('a late answer of an earlier term changes nothing', () => {
+  it('ignores a vote response from an earlier term', () => {
     const state = server({ currentTerm: 5 }, { preVote: false });
     timeout(state, 'election');
     expect(deliver(state, 'b', { type: 'requestVoteResponse', term: 5, voteGranted: true })).toEqual([]);
     expect(state.role).toMatchObject({ name: 'candidate', votes: {} });
   });
 
-  it('a candidate that its configuration does not know may get its vote: one that it lacks may know it (section 6)', () => {
+  it('grants a vote to a candidate that is not in its own configuration (section 6)', () => {
     const state = server({ currentTerm: 1 });
     deliver(state, 'newcomer', vote(9));
     expect(state).toMatchObject({ currentTerm: 9, votedFor: 'newcomer' });
   });
 
-  it('a vote of one who has none counts for nothing', () => {
+  it('does not count votes or pre-votes from non-voters', () => {
     const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] }, { preVote: false });
     timeout(state, 'election');
     persisted(state, 1);
@@ -134,7 +134,7 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
 });
 
 describe('starting an election (5.2)', () => {
-  it('a follower that hears nothing asks for pre-votes, and touches neither term nor vote (dissertation 9.6)', () => {
+  it('a follower that times out requests pre-votes without changing its term or vote (dissertation 9.6)', () => {
     const state = server({ currentTerm: 2, terms: [1, 2] });
     const message = { type: 'requestPreVote', term: 2, lastLogIndex: 2, lastLogTerm: 2 };
     expect(acts(timeout(state, 'election'))).toEqual([
@@ -144,7 +144,7 @@ describe('starting an election (5.2)', () => {
     expect(state).toMatchObject({ currentTerm: 2, votedFor: null, role: { name: 'pre-candidate' } });
   });
 
-  it('"increments its current term, votes for itself, and issues RequestVote RPCs in parallel", all durable first', () => {
+  it('a candidate persists its new term and its own vote before it sends RequestVote to all voters', () => {
     const state = server({ currentTerm: 2, terms: [1, 2] }, { preVote: false });
     const message = {
       type: 'requestVote',
@@ -160,7 +160,7 @@ describe('starting an election (5.2)', () => {
     ]);
   });
 
-  it('a request for votes claims no entry that is not on disk yet: it waits for a later write', () => {
+  it('holds RequestVote until the last log entry that it reports is durable', () => {
     const state = server({ currentTerm: 1 }, { preVote: false });
     deliver(state, 'b', { ...heartbeat(1), entries: [{ term: 1, kind: 'noop' }] }, 0);
     const { lastWrite } = state.durability;
@@ -169,7 +169,7 @@ describe('starting an election (5.2)', () => {
     for (const effect of effects) if (effect.type === 'send') expect(effect.after).toBeGreaterThan(lastWrite);
   });
 
-  it('a quorum of pre-votes starts it, refusals and answers to earlier questions do not', () => {
+  it('starts an election on a quorum of pre-votes, not counting rejections or stale responses', () => {
     const state = server({ currentTerm: 2 });
     timeout(state, 'election');
     const answer = (from: string, requestTerm: number, voteGranted: boolean) =>
@@ -182,7 +182,7 @@ describe('starting an election (5.2)', () => {
     expect(state).toMatchObject({ currentTerm: 3, votedFor: 'a', role: { name: 'candidate' } });
   });
 
-  it('is given up if the term is the largest safe integer', () => {
+  it('does not start an election if the term is the largest safe integer', () => {
     const state = server({ currentTerm: Number.MAX_SAFE_INTEGER }, { preVote: false });
     const effects = timeout(state, 'election');
     expect(sent(effects)).toEqual([]);
@@ -190,7 +190,7 @@ describe('starting an election (5.2)', () => {
     expect(state.currentTerm).toBe(Number.MAX_SAFE_INTEGER);
   });
 
-  it('its own vote counts only once it is durable', () => {
+  it('counts the candidate’s own vote only once it is durable', () => {
     const state = server({ voters: ['a'] });
     timeout(state, 'election');
     expect(state.role).toMatchObject({ name: 'candidate', votes: {} });
@@ -198,7 +198,7 @@ describe('starting an election (5.2)', () => {
     expect(state.role.name).toBe('leader');
   });
 
-  it('the timer starts anew when pre-votes are won, so that the votes have a whole timeout to come (Figure 2)', () => {
+  it('restarts the election timer after winning the PreVote (Figure 2)', () => {
     const state = server({ voters: ['a', 'b', 'c'] });
     timeout(state, 'election');
     const yes = { type: 'requestPreVoteResponse', term: 0, requestTerm: 0, voteGranted: true } as const;
@@ -209,7 +209,7 @@ describe('starting an election (5.2)', () => {
     expect(cluster.nowMs - begunAt).toBeLessThan(1_000);
   });
 
-  it('says why it failed when the next timeout comes', () => {
+  it('records the vote counts of a failed PreVote at the next timeout', () => {
     const state = server({ currentTerm: 2 });
     timeout(state, 'election');
     deliver(state, 'b', { type: 'requestPreVoteResponse', term: 2, requestTerm: 2, voteGranted: false });
@@ -218,7 +218,7 @@ describe('starting an election (5.2)', () => {
     ]);
   });
 
-  it('timeouts are drawn anew each time, from the whole range', () => {
+  it('samples each election timeout from the whole configured range', () => {
     const state = server({}, { electionTimeoutMinMs: 100, electionTimeoutMaxMs: 109 });
     const drawn = new Set<number>();
     for (let i = 0; i < 300; i++) {
@@ -230,7 +230,7 @@ describe('starting an election (5.2)', () => {
 });
 
 describe('voting (5.2, 5.4.1)', () => {
-  it('votes for the first candidate, durably before it answers', () => {
+  it('persists a vote for the first candidate before it responds', () => {
     const state = server({ currentTerm: 3 });
     expect(acts(deliver(state, 'b', vote(3)))).toEqual([
       { type: 'persist', write: 1, ops: [hardState(3, 'b')] },
@@ -244,7 +244,7 @@ describe('voting (5.2, 5.4.1)', () => {
     ]);
   });
 
-  it('"at most one candidate in a given term, on a first-come-first-served basis"', () => {
+  it('rejects a second candidate in the same term', () => {
     const state = server({ currentTerm: 3 });
     deliver(state, 'b', vote(3));
     const effects = deliver(state, 'c', vote(3));
@@ -263,7 +263,7 @@ describe('voting (5.2, 5.4.1)', () => {
     expect(sent(deliver(state, 'b', vote(3)))[0]?.message).toMatchObject({ voteGranted: true });
   });
 
-  it('answers a repeated request of its candidate again, without a second write', () => {
+  it('grants a repeated request from the same candidate without another disk write', () => {
     const state = server({ currentTerm: 3 });
     deliver(state, 'b', vote(3));
     persisted(state, 1);
@@ -274,12 +274,12 @@ describe('voting (5.2, 5.4.1)', () => {
   });
 
   it.each([
-    ['an earlier last term, however long the log', [1, 3], vote(4, 9, 2), 'log-older'],
+    ['an earlier last term and a longer log', [1, 3], vote(4, 9, 2), 'log-older'],
     ['the same last term and a shorter log', [1, 3], vote(4, 1, 3), 'log-shorter'],
     ['the same last term and length', [1, 3], vote(4, 2, 3), null],
     ['the same last term and a longer log', [1, 3], vote(4, 3, 3), null],
-    ['a later last term, however short the log', [1, 3, 3], vote(5, 1, 4), null],
-  ] as const)('a candidate with %s: up-to-date rule', (_what, terms, message, refusal) => {
+    ['a later last term and a shorter log', [1, 3, 3], vote(5, 1, 4), null],
+  ] as const)('applies the up-to-date rule to a candidate with %s', (_what, terms, message, refusal) => {
     const effects = deliver(server({ currentTerm: 3, terms }), 'b', message);
     expect(sent(effects)[0]?.message).toMatchObject({ voteGranted: refusal === null });
     expect(notes(effects)[0]).toMatchObject(
@@ -287,7 +287,7 @@ describe('voting (5.2, 5.4.1)', () => {
     );
   });
 
-  it('a pre-vote is granted without a promise, to several, and from a lower term too', () => {
+  it('grants pre-votes to several candidates with higher terms without persisting anything', () => {
     const state = server({ currentTerm: 2 });
     for (const from of ['b', 'c']) {
       expect(
@@ -303,7 +303,7 @@ describe('voting (5.2, 5.4.1)', () => {
     expect(state).toMatchObject({ currentTerm: 2, votedFor: null });
   });
 
-  it('a pre-vote is refused while a leader is heard (4.2.3), and a vote is not even answered', () => {
+  it('rejects pre-votes and ignores vote requests while a leader is active (dissertation 4.2.3)', () => {
     const state = server({ currentTerm: 2 });
     deliver(state, 'e', heartbeat(2));
     const ask = { type: 'requestPreVote', term: 2, lastLogIndex: 5, lastLogTerm: 2 } as const;
@@ -325,7 +325,7 @@ describe('the outcome of an election (5.2)', () => {
     return state;
   };
 
-  it('(a) it wins with a majority: heartbeats at once, and an entry of its own term on disk and on its way', () => {
+  it('(a) a candidate with a majority becomes leader, then persists and replicates a no-op', () => {
     const state = candidate();
     deliver(state, 'b', { type: 'requestVoteResponse', term: 2, voteGranted: true });
     const entry = { term: 2, kind: 'noop' };
@@ -346,14 +346,14 @@ describe('the outcome of an election (5.2)', () => {
     ]);
   });
 
-  it('a vote given twice counts once', () => {
+  it('counts a duplicate vote only once', () => {
     const state = candidate();
     deliver(state, 'b', { type: 'requestVoteResponse', term: 2, voteGranted: true });
     deliver(state, 'b', { type: 'requestVoteResponse', term: 2, voteGranted: true });
     expect(state.role.name).toBe('candidate');
   });
 
-  it('(b) another server establishes itself: AppendEntries of the same term makes it a follower', () => {
+  it('(b) a candidate becomes a follower on AppendEntries from a leader of the same term', () => {
     const state = candidate();
     const news = {
       type: 'send',
@@ -365,16 +365,16 @@ describe('the outcome of an election (5.2)', () => {
     expect(deliver(state, 'd', heartbeat(2))).not.toContainEqual(expect.objectContaining(news));
   });
 
-  it('(b) a leader of an earlier term does not', () => {
+  it('(b) a candidate stays a candidate on AppendEntries from an earlier term', () => {
     const state = candidate();
     deliver(state, 'd', heartbeat(1));
     expect(state.role.name).toBe('candidate');
   });
 
-  it('(c) nobody wins: with randomisation off, split votes go on for ever', () => {
+  it('(c) split votes repeat indefinitely when timeouts are not randomised', () => {
     const fixed = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 150, preVote: false };
     const cluster = new TestCluster(4, fixed);
-    // Messages of one moment cross: all have voted for themselves before they hear of each other.
+    // All timers fire before any message is delivered, so every node votes for itself.
     for (let round = 0; round < 30; round++) {
       for (const id of cluster.ids) cluster.fire(id, 'election');
       cluster.settle();
@@ -383,7 +383,7 @@ describe('the outcome of an election (5.2)', () => {
     expect(cluster.state('s1').currentTerm).toBe(30);
   });
 
-  it('(c) a split vote is resolved with randomisation on', () => {
+  it('(c) randomised timeouts resolve a split vote', () => {
     const cluster = new TestCluster(4, { preVote: false });
     for (const id of cluster.ids) cluster.fire(id, 'election');
     cluster.settle();
@@ -392,8 +392,8 @@ describe('the outcome of an election (5.2)', () => {
   });
 });
 
-describe('a leader’s heartbeats (5.2, Figure 2: "repeat during idle periods to prevent election timeouts")', () => {
-  it('go to every follower, again and again, and keep each from an election', () => {
+describe('heartbeats (5.2, Figure 2: "repeat during idle periods to prevent election timeouts")', () => {
+  it('a leader keeps sending heartbeats to all followers, so that none starts an election', () => {
     const state = lead(server({ currentTerm: 1 }));
     const beats = sent(timeout(state, 'heartbeat')).map(({ to, message }) => [to, message.type]);
     expect(beats).toEqual(['b', 'c', 'd', 'e'].map((to) => [to, 'appendEntries']));
@@ -416,20 +416,20 @@ describe('a disruptive server', () => {
     return { cluster, termBefore };
   };
 
-  it('with PreVote: it comes back after a while alone, and the leader stays', () => {
+  it('with PreVote, a partitioned server rejoins without deposing the leader', () => {
     const { cluster, termBefore } = cutOff(true);
     expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm: termBefore });
     expect(cluster.state('s3')).toMatchObject({ leader: 's1', currentTerm: termBefore });
   });
 
-  it('without PreVote: its high term makes the leader step down', () => {
+  it('without PreVote, a partitioned server rejoins with a higher term and deposes the leader', () => {
     const { cluster, termBefore } = cutOff(false);
     expect(cluster.state('s1').currentTerm).toBeGreaterThan(termBefore + 3);
   });
 });
 
 describe('CheckQuorum (dissertation 6.2)', () => {
-  it('an isolated leader steps down within an election timeout, and its clients are told to ask again', () => {
+  it('an isolated leader steps down within an election timeout and asks its clients to retry', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const [request] = cluster.propose('s1', 'lost');
@@ -440,7 +440,7 @@ describe('CheckQuorum (dissertation 6.2)', () => {
     expect(cluster.answers).toEqual([{ request, status: 'retry' }]);
   });
 
-  it('a leader gives a quorum the longest election timeout to answer, and not a moment more', () => {
+  it('a leader steps down exactly when no quorum has responded for the maximum election timeout', () => {
     const options = { electionTimeoutMaxMs: 300 };
     for (const [ms, role] of [
       [300, 'leader'],
@@ -452,7 +452,7 @@ describe('CheckQuorum (dissertation 6.2)', () => {
     }
   });
 
-  it('a leader with a quorum goes on without the others', () => {
+  it('a leader stays in its role while a minority is unreachable', () => {
     const cluster = new TestCluster(5);
     cluster.elect('s1');
     const { currentTerm } = cluster.state('s1');
@@ -460,14 +460,14 @@ describe('CheckQuorum (dissertation 6.2)', () => {
     expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm });
   });
 
-  it('a leader that slept steps down at once: it may have been replaced', () => {
+  it('a leader steps down immediately after its clock jumps', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     cluster.step('s1', { type: 'clockJumped', byMs: 60_000 });
     expect(cluster.state('s1')).toMatchObject({ role: { name: 'follower' }, leader: null });
   });
 
-  it('a follower that slept no longer counts a leader as heard', () => {
+  it('a follower stops treating the leader as active after its clock jumps', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     expect(cluster.state('s2').guard.until).toBeGreaterThan(cluster.nowMs);

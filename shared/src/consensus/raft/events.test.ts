@@ -38,22 +38,22 @@ const configuration = { term: 0, index: 0 };
 const installed: RaftMessage = { type: 'installSnapshotResponse', term: 1, matchIndex: 1 };
 
 const forNobody: readonly [string, Event][] = [
-  ['a timer that it does not know', { type: 'timeout', now: nowMs, timer: 'retry' }],
-  ['a user’s proposal, which its client takes', { type: 'propose', now: nowMs, request: 1, operation }],
-  ['a user’s read, which its client takes', { type: 'read', now: nowMs, request: 1, operation }],
-  ['a suspicion: its own timers tell enough', { type: 'suspect', now: nowMs, node: 'b' }],
+  ['an unknown timer', { type: 'timeout', now: nowMs, timer: 'retry' }],
+  ['a proposal meant for the client Process', { type: 'propose', now: nowMs, request: 1, operation }],
+  ['a read meant for the client Process', { type: 'read', now: nowMs, request: 1, operation }],
+  ['a failure detector’s suspicion', { type: 'suspect', now: nowMs, node: 'b' }],
   ['a failed connection', { type: 'connectFailed', now: nowMs, peer: 'b' }],
-  ['a link to a server that is no member', { type: 'peerUp', now: nowMs, peer: 'stranger' }],
+  ['a new link to a non-member', { type: 'peerUp', now: nowMs, peer: 'stranger' }],
   [
-    'the end of a transfer to a server that is no member any more',
+    'the end of a snapshot transfer to a non-member',
     { type: 'snapshotSent', now: nowMs, to: 'stranger', ok: false },
   ],
-  ['answers for its client', from('b', { type: 'clientResponses', applied: 0, leader: 'b', responses: [] })],
-  ['news of servers for its client', from('b', { type: 'clusterServers', configuration, servers: voters })],
-  ['an acknowledgement of a server that is no member', from('stranger', accepted(1, 1))],
-  ['the same of a snapshot', from('stranger', installed)],
+  ['responses meant for the client Process', from('b', { type: 'clientResponses', applied: 0, leader: 'b', responses: [] })],
+  ['a server list meant for the client Process', from('b', { type: 'clusterServers', configuration, servers: voters })],
+  ['an AppendEntries response from a non-member', from('stranger', accepted(1, 1))],
+  ['an InstallSnapshot response from a non-member', from('stranger', installed)],
   [
-    'a snapshot’s announcement without the snapshot',
+    'InstallSnapshot without snapshot data',
     from('b', {
       type: 'installSnapshot',
       term: 9,
@@ -66,27 +66,27 @@ const forNobody: readonly [string, Event][] = [
 const forLeaders: readonly [string, Event][] = [
   ['a leader’s heartbeat timer', { type: 'timeout', now: nowMs, timer: 'heartbeat' }],
   ['a leader’s commit timer', { type: 'timeout', now: nowMs, timer: 'commit' }],
-  ['the store’s answer to a read', { type: 'queried', now: nowMs, query: 1, index: 0, result: operation }],
-  ['the end of a snapshot’s transfer', { type: 'snapshotSent', now: nowMs, to: 'b', ok: false }],
+  ['a query result from the store', { type: 'queried', now: nowMs, query: 1, index: 0, result: operation }],
+  ['the end of a snapshot transfer', { type: 'snapshotSent', now: nowMs, to: 'b', ok: false }],
   ['an acknowledgement', from('b', accepted(0, 1))],
-  ['the same of a snapshot', from('b', installed)],
+  ['an InstallSnapshot response', from('b', installed)],
 ];
 
-describe('events that say nothing to a server', () => {
-  it.each(forNobody)('%s', (_what, event) => {
+describe('events that a Raft server ignores', () => {
+  it.each(forNobody)('leaders and followers ignore %s', (_what, event) => {
     for (const state of [follower(), leader()]) {
       expect(step(state, event)).toEqual([]);
       expect(state.currentTerm).toBe(1);
     }
   });
 
-  it.each(forLeaders)('%s, at one that leads no more', (_what, event) => {
+  it.each(forLeaders)('a follower ignores %s', (_what, event) => {
     expect(step(follower(), event)).toEqual([]);
   });
 });
 
-describe('a follower and its links', () => {
-  it('knows no leader once the link to it is lost, until it is heard again', () => {
+describe('a follower’s link to the leader', () => {
+  it('forgets the leader when its link goes down, until the next AppendEntries', () => {
     const state = follower();
     for (const [type, peer] of [
       ['peerUp', 'b'],
@@ -102,7 +102,7 @@ describe('a follower and its links', () => {
   });
 });
 
-describe('requests that reach a follower (6.2)', () => {
+describe('request forwarding (dissertation 6.2)', () => {
   const about = { client: 'z', configuration };
   const requests = [{ request: 1, mode: 'write' as const, body: operation }];
   it.each<[string, (hops: number) => RaftMessage]>([
@@ -117,26 +117,26 @@ describe('requests that reach a follower (6.2)', () => {
         action: { kind: 'transferLeadership', to: 'c' },
       }),
     ],
-  ])('%s goes on to the leader, a few times at most, and comes again when nobody leads', (_whose, ask) => {
+  ])('a follower forwards %s request to the leader, or asks for a retry at the hop limit or without a leader', (_whose, ask) => {
     expect(sent(deliver(follower(), 'z', ask(0)))).toEqual([{ to: 'b', message: ask(1) }]);
     const retry = [{ to: 'z', message: { responses: [{ request: 1, status: 'retry' }] } }];
     expect(sent(deliver(follower(), 'c', ask(hopsMax)))).toMatchObject(retry);
     expect(sent(deliver(server({ voters }), 'z', ask(0)))).toMatchObject(retry);
-    // The leader would not take it from a server without a vote: the client is told who leads.
+    // The leader rejects requests forwarded by a non-voter, so the client is redirected instead.
     const removed = server({ voters: ['b', 'c', 'd'] });
     deliver(removed, 'b', append([]));
     expect(sent(deliver(removed, 'z', ask(0)))).toMatchObject([{ to: 'z', message: { leader: 'b' } }]);
   });
 });
 
-describe('requests in another’s name', () => {
+describe('requests that impersonate another client', () => {
   const about = { client: 'z', configuration };
   const requests = [{ request: 1, mode: 'write' as const, body: operation }];
   it.each<[string, string, number]>([
-    ['a tab asks for another tab', 'y', 0],
-    ['a server asks for another tab as if it were that tab', 'b', 0],
-    ['a tab passes on what it says another has asked', 'y', 1],
-  ])('%s: the leader takes nothing, and answers nobody', (_what, sender, hops) => {
+    ['a tab sends a request as another tab', 'y', 0],
+    ['a server sends an unforwarded request as another tab', 'b', 0],
+    ['a non-voter claims to forward another tab’s request', 'y', 1],
+  ])('the leader silently drops the request when %s', (_what, sender, hops) => {
     const state = leader();
     expect(deliver(state, sender, { type: 'clientRequests', ...about, hops, requests })).toEqual([]);
     const action = { kind: 'transferLeadership', to: 'c' } as const;
@@ -147,14 +147,14 @@ describe('requests in another’s name', () => {
   });
 });
 
-it('a follower that has slept leads nothing that it could step down from', () => {
+it('a follower only resets its election timer after its clock jumps', () => {
   expect(step(follower(), { type: 'clockJumped', now: nowMs, byMs: 60_000 })).toEqual([
     { type: 'setTimer', timer: 'election', afterMs: 150 },
   ]);
 });
 
-describe('a change of pace', () => {
-  it('makes no leader step down, and moves a follower’s timer only where leases rest on it', () => {
+describe('a speed change', () => {
+  it('affects neither the leader’s role nor a follower’s timer when lease reads are off', () => {
     const paced = { type: 'clockJumped', now: nowMs, byMs: 0 } as const;
     const state = leader();
     expect(step(state, paced)).toEqual([]);

@@ -6,13 +6,13 @@ import { parseOptions, type RaftOptions } from './options.js';
 import { reportRules } from './report-rules.js';
 import { sayings } from './sayings.js';
 
-/** What pages ask of Raft. */
+/** Raft's manifest: the metadata that pages need without loading the implementation. */
 export const facts = {
   name: 'raft',
   kind: 'log',
   instances: { server: { runsAt: 'servers' }, client: { runsAt: 'all' } },
   voters: {
-    // Two survive no crash; the room lets one tab alone try it, too.
+    // Two voters tolerate no crash. The room still allows a single tab to run Raft alone.
     min: 3,
     max: votersMax,
     canChange: true,
@@ -21,6 +21,6 @@ export const facts = {
   parseOptions,
   forgery: { strategies: strategiesWhereTrusted },
   bears: {},
-  // Raft trusts its servers: nothing in it has to convince third parties.
+  // Raft trusts its servers, so no message is signed.
   rules: { ofReports: (options) => [...reportRules, ...leaseRules(options)], sayings },
 } satisfies ProtocolFacts<RaftMessage, RaftOptions>;

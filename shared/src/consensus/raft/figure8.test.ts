@@ -9,13 +9,19 @@ const only =
 const isAppend = ({ message }: Flight) =>
   message.type === 'appendEntries' || message.type === 'appendEntriesResponse';
 
-/** Votes reach everybody in `voters`, entries only those in `copies`: elections succeed, replication stops half way. */
+/**
+ * A message filter that delivers votes among `voters` but entries only among `copies`, so that replication
+ * stops part-way.
+ */
 const votesAndCopies =
   (voters: readonly string[], copies: readonly string[]) =>
   (flight: Flight): boolean =>
     only(...(isAppend(flight) ? copies : voters))(flight);
 
-/** The figure's terms are fixed: attempts in terms where votes have been given already fail first. */
+/**
+ * Elects `id` in exactly `term`, as the figure requires. Its elections in earlier terms fail because the
+ * votes are already cast.
+ */
 const electIn = (
   cluster: TestCluster,
   term: number,
@@ -34,8 +40,9 @@ const termsOf = (cluster: TestCluster, id: string) => cluster.state(id).log.entr
 
 describe('Figure 8: "a leader cannot determine commitment using log entries from older terms"', () => {
   /**
-   * (a) S1 leads term 2 and replicates index 2 to S2 alone; (b) S5 is elected in term 3 by S3, S4 and itself, and accepts
-   * another entry there; (c) S1 restarts, is elected in term 4, and continues replication: `copies` are reached by it.
+   * Plays Figure 8 up to (c). (a) S1 leads term 2 and replicates index 2 only to S2. (b) S5 wins term 3 with
+   * S3 and S4, and appends a different entry at index 2. (c) S1 restarts, wins term 4 and resumes
+   * replication, subject to the filter `copies`.
    */
   const upToC = (copies: (flight: Flight) => boolean) => {
     const cluster = new TestCluster(5, { preVote: false, entriesPerMessageMax: 1, inflightMessagesMax: 1 });
@@ -51,7 +58,7 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     const reaches = (flight: Flight) =>
       only('s1', 's2', 's3', 's4')(flight) && (!isAppend(flight) || copies(flight));
     electIn(cluster, 4, 's1', reaches);
-    // What was lost with the first messages is found missing by a heartbeat.
+    // A heartbeat detects the entries that were dropped earlier.
     cluster.fire('s1', 'heartbeat');
     cluster.settle(reaches);
     return cluster;
@@ -60,7 +67,7 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     only('s1', 's2', 's3')(flight) &&
     (flight.message.type !== 'appendEntries' || flight.message.entries.every(({ term }) => term < 4));
 
-  it('(c) the entry of term 2 is on a majority of the servers, and not committed by that', () => {
+  it('(c) does not commit the term 2 entry although a majority has it', () => {
     const cluster = upToC(old);
     expect(cluster.ids.map((id) => termsOf(cluster, id))).toEqual([[1, 2, 4], [1, 2], [1, 2], [1], [1, 3]]);
     const { role, commitIndex } = cluster.state('s1');
@@ -68,7 +75,7 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     expect(commitIndex).toBeLessThan(2);
   });
 
-  it('(d) S5 can be elected in term 5, and overwrites it everywhere', () => {
+  it('(d) S5 can win term 5 and overwrite the term 2 entry on every server', () => {
     const cluster = upToC(old);
     cluster.crash('s1');
     cluster.restart('s5');
@@ -78,7 +85,7 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     for (const id of cluster.ids) expect(termsOf(cluster, id)).toEqual([1, 3, 5]);
   });
 
-  it('(e) once an entry of term 4 is on a majority, S5 cannot win, and all before it is committed too', () => {
+  it('(e) a term 4 entry on a majority commits all earlier entries and prevents S5 from winning', () => {
     const cluster = upToC(only('s1', 's2', 's3'));
     expect(cluster.state('s1').commitIndex).toBe(3);
     cluster.crash('s1');
@@ -91,8 +98,8 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
   });
 });
 
-describe('Figure 8, unreliable: elections and crashes at random, messages lost, late and out of order', () => {
-  it.each([1, 2, 3])('1,000 rounds keep every rule and end in agreement (seed %i)', (seed) => {
+describe('Figure 8 with random crashes and lost, delayed and reordered messages', () => {
+  it.each([1, 2, 3])('keeps all invariants for 1,000 rounds and ends in agreement (seed %i)', (seed) => {
     const cluster = new TestCluster(
       5,
       {

@@ -29,8 +29,8 @@ const isBusy = (effects: ReturnType<typeof deliver>) =>
       message.type === 'clientResponses' && message.responses.some(({ status }) => status === 'busy'),
   );
 
-describe('a leader holds as much as its options allow', () => {
-  it('a window whose messages were all lost opens again', () => {
+describe('leader flow control', () => {
+  it('reopens the in-flight window after all its messages are lost', () => {
     const cluster = new TestCluster(3, { inflightMessagesMax: 2 });
     cluster.elect('s1');
     const requests = [1, 2, 3, 4].flatMap((i) => cluster.propose('s1', `${i}`));
@@ -39,7 +39,7 @@ describe('a leader holds as much as its options allow', () => {
     expect(requests.map((request) => cluster.answered(request))).toEqual([['ok'], ['ok'], ['ok'], ['ok']]);
   });
 
-  it('a follower that is too slow for the log gets a snapshot when the log is compacted past it', () => {
+  it('sends a snapshot to a slow follower once the entries it needs are compacted', () => {
     const cluster = new TestCluster(3, {
       inflightMessagesMax: 1,
       entriesPerMessageMax: 1,
@@ -56,7 +56,7 @@ describe('a leader holds as much as its options allow', () => {
     expect(cluster.notes).toContainEqual({ node: 's1', code: 'snapshot-sent' });
   });
 
-  it('so many bytes may wait, of one message and of several, and there is room again once they are answered', () => {
+  it('responds busy beyond the uncommitted byte limit, and accepts writes again after a commit', () => {
     const state = lead(server({ voters: ['a', 'b', 'c'] }, { uncommittedBytesMax: 2_400 }));
     deliver(state, 'b', accepted(1, 1));
     const ask = (...numbers: readonly number[]) => {
@@ -90,7 +90,7 @@ describe('a leader holds as much as its options allow', () => {
     expect(ask(7, 8)).toEqual([[8, 'busy']]);
   });
 
-  it('the commit index is told once for all that is committed meanwhile, and not to a silent follower', () => {
+  it('batches commit notices and sends none to an unresponsive follower', () => {
     const state = lead(server({ voters: ['a', 'b', 'c'] }, { commitNoticeMs: 5 }));
     const isNoticeSet = (effects: ReturnType<typeof deliver>) =>
       effects.some((effect) => effect.type === 'setTimer' && effect.timer === 'commit');
@@ -105,7 +105,7 @@ describe('a leader holds as much as its options allow', () => {
     expect(isNoticeSet(deliver(state, 'b', accepted(3, 1)))).toBe(true);
   });
 
-  it('a new leader whose log ends in more than may wait takes no write before that is committed', () => {
+  it('a new leader with too many uncommitted entries accepts no write until they commit', () => {
     const state = lead(
       server(
         { currentTerm: 1, terms: Array.from({ length: 66 }, () => 1), voters: ['a', 'b', 'c'] },
@@ -118,7 +118,7 @@ describe('a leader holds as much as its options allow', () => {
     expect(lastIndex(state.log)).toBe(68);
   });
 
-  it('a write that is larger than every bound is taken when nothing else waits, and sent', () => {
+  it('accepts and replicates a write that exceeds all byte limits if no other write is pending', () => {
     const options = { uncommittedBytesMax: 1_024, inflightBytesMax: 1_024, bytesPerMessageMax: 1_024 };
     const state = lead(server({ voters: ['a', 'b', 'c'] }, options));
     deliver(state, 'b', accepted(1, 1));

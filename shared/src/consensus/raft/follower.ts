@@ -15,10 +15,10 @@ import {
   truncateLog,
 } from './step.js';
 
-/** Section 5.1: a higher term makes a follower of anybody, and forgets the vote. */
+/** Adopts a higher term, clears the vote and converts to follower (section 5.1). */
 export function adoptTerm(step: Step, term: Reign, from: NodeId): void {
   const { state } = step;
-  assert(term > state.currentTerm, 'terms only rise');
+  assert(term > state.currentTerm, 'an adopted term is higher than the current term');
   const { role, leader } = state;
   if (role.name !== 'follower')
     note(step, 'stepped-down', { was: role.name, reason: 'higher-term', term, from });
@@ -29,7 +29,10 @@ export function adoptTerm(step: Step, term: Reign, from: NodeId): void {
   becomeFollower(step, null);
 }
 
-/** Gives up whatever this node was. A former leader answers its clients, and waits for elections like all others. */
+/**
+ * Converts to follower. A former leader also responds to its pending client requests and restarts its
+ * election timer.
+ */
 export function becomeFollower(step: Step, leader: NodeId | null): void {
   const { state } = step;
   const { role } = state;
@@ -44,15 +47,16 @@ export function becomeFollower(step: Step, leader: NodeId | null): void {
   resetElectionTimer(step);
 }
 
-/** A leader gives up leading without having seen a higher term. */
+/** Makes the leader step down within its current term. */
 export function stepDown(step: Step, reason: 'no-quorum' | 'clock-jumped' | 'removed'): void {
   note(step, 'stepped-down', { was: 'leader', reason, term: step.state.currentTerm, from: null });
   becomeFollower(step, null);
 }
 
 /**
- * A message of the current term's leader: candidates return to being followers (5.2), and the election timer starts anew.
- * Answers false when this node leads that term itself, which only a liar can bring about.
+ * Accepts `from` as the leader of the current term: converts to follower (section 5.2) and resets the
+ * election timer. Returns false if this node is itself the leader of that term, which only a Byzantine node
+ * can cause.
  */
 export function hearLeader(step: Step, from: NodeId, speed?: Speed): boolean {
   const { state } = step;
@@ -68,7 +72,7 @@ export function hearLeader(step: Step, from: NodeId, speed?: Speed): boolean {
   return true;
 }
 
-/** AppendEntries, receiver's side (Figure 2). */
+/** Handles an AppendEntries RPC (Figure 2). */
 export function onAppendEntries(step: Step, from: NodeId, message: AppendEntries): void {
   const { state } = step;
   if (!hearLeader(step, from, message.speed)) return;
@@ -90,7 +94,8 @@ export function onAppendEntries(step: Step, from: NodeId, message: AppendEntries
   const matched = prevLogIndex + entries.length;
   const commitIndex = Math.min(leaderCommit, matched);
   commitUpTo(step, commitIndex);
-  // Entries of this message are acknowledged once they are durable; older ones as far as they are durable now.
+  // New entries are acknowledged once they are durable. Existing entries are acknowledged only up to the
+  // current durable index.
   const matchIndex = write > 0 ? matched : Math.min(matched, state.durability.durableIndex);
   const response = { type: 'appendEntriesResponse', success: true, matchIndex, round } as const;
   promise(step, from, { ...response, term: state.currentTerm }, write);
@@ -98,10 +103,13 @@ export function onAppendEntries(step: Step, from: NodeId, message: AppendEntries
 
 type Conflict = Pick<AppendEntriesRejected, 'conflictTerm' | 'conflictIndex'>;
 
-/** Rule 2 of AppendEntries: null when the log holds prevLogTerm at prevLogIndex, else the hint of section 5.3's end. */
+/**
+ * Performs the consistency check (AppendEntries rule 2). Returns null if the log has `prevLogTerm` at
+ * `prevLogIndex`, and otherwise the backtracking hint from the end of section 5.3.
+ */
 function conflictAt(step: Step, { prevLogIndex, prevLogTerm }: AppendEntries): Conflict | null {
   const { log, commitIndex } = step.state;
-  // The leader has all that was committed, snapshots included.
+  // Committed entries, including compacted ones, always match the leader's log.
   if (prevLogIndex <= commitIndex) return null;
   if (prevLogIndex > logs.lastIndex(log)) return afterEnd(step);
   const conflictTerm = logs.termAt(log, prevLogIndex);
@@ -115,8 +123,9 @@ function afterEnd(step: Step): Conflict {
 }
 
 /**
- * Rules 3 and 4: only an entry that conflicts cuts the log. One that is there already proves nothing about those behind
- * it: the message may be old, and they may be newer. Answers with the write that holds the new entries, 0 for none.
+ * Deletes conflicting entries and appends new ones (AppendEntries rules 3 and 4). Only a conflict truncates
+ * the log, because a delayed message may be shorter than the log. Returns the id of the write, or 0 if there
+ * are no new entries.
  */
 function storeEntries(step: Step, { prevLogIndex, entries }: AppendEntries): number {
   const { log, commitIndex } = step.state;
@@ -125,7 +134,7 @@ function storeEntries(step: Step, { prevLogIndex, entries }: AppendEntries): num
   const firstNew: Index = prevLogIndex + known + 1;
   const last = logs.lastIndex(log);
   if (firstNew <= last) {
-    assert(firstNew > commitIndex, 'a committed entry is never cut');
+    assert(firstNew > commitIndex, 'a committed entry is never truncated');
     const data = { from: firstNew, to: last, term: logs.termAt(log, firstNew) };
     note(step, 'log-truncated', data);
     truncateLog(step, firstNew);
@@ -133,7 +142,7 @@ function storeEntries(step: Step, { prevLogIndex, entries }: AppendEntries): num
   return appendToLog(step, entries.slice(known));
 }
 
-/** How many of the entries the log (or the snapshot before it) holds already. */
+/** Returns how many leading `entries` are already in the log or its snapshot. */
 function knownCount(log: logs.Log, prevLogIndex: Index, entries: readonly logs.LogEntry[]): number {
   let known = Math.min(entries.length, Math.max(0, log.offset - prevLogIndex));
   while (logs.termAt(log, prevLogIndex + known + 1) === entries[known]?.term) known += 1;

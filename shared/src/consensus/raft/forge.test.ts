@@ -21,8 +21,8 @@ const append = (...texts: readonly string[]): RaftMessage => ({
   round: 0,
 });
 
-describe('lies in Raft', () => {
-  it('put other commands under the same terms and indexes', () => {
+describe('the Raft message mutator', () => {
+  it('replaces commands while keeping their terms and indexes', () => {
     const swapped = forgery.forge(append('x', 'y'), 'other-order', context());
     expect(swapped).toEqual(append('y', 'x'));
     const alone = forgery.forge(append('x'), 'other-order', context());
@@ -30,7 +30,7 @@ describe('lies in Raft', () => {
     expect(forgery.forge(append('x'), 'other-digest', context())).not.toEqual(append('x'));
   });
 
-  it('claim copies that there are not, and turn votes round', () => {
+  it('inflates the match index and inverts votes', () => {
     const copies: RaftMessage = {
       type: 'appendEntriesResponse',
       success: true,
@@ -46,7 +46,7 @@ describe('lies in Raft', () => {
     expect(forgery.forge(vote, 'other-digest', context())).toEqual({ ...vote, voteGranted: true });
   });
 
-  it('make a candidate’s log newer than anybody’s', () => {
+  it('makes a candidate claim a longer and newer log', () => {
     const asked = { term: 9, lastLogIndex: 4, lastLogTerm: 2, leadershipTransfer: false };
     const truth: RaftMessage = { type: 'requestVote', ...asked };
     expect(forgery.wordOf(truth, [])).toMatchObject({ kind: 'view-change' });
@@ -57,7 +57,7 @@ describe('lies in Raft', () => {
     });
   });
 
-  it('answer clients otherwise', () => {
+  it('falsifies the results sent to clients', () => {
     const truth: RaftMessage = {
       type: 'clientResponses',
       applied: 0,
@@ -69,7 +69,7 @@ describe('lies in Raft', () => {
     expect(lie).not.toEqual(truth);
   });
 
-  it('vote for every candidate, and for every entry', () => {
+  it('grants every vote and acknowledges every entry', () => {
     expect(
       forgery.agree(
         { type: 'requestVote', term: 3, lastLogIndex: 0, lastLogTerm: 0, leadershipTransfer: false },
@@ -79,7 +79,7 @@ describe('lies in Raft', () => {
     expect(forgery.agree(append('x'), context())).toMatchObject([{ success: true, matchIndex: 6 }]);
   });
 
-  it('are messages like any other', () => {
+  it('produces messages that pass validation, and cannot impersonate other nodes', () => {
     for (const [truth, lie] of [
       [append('x', 'y'), 'other-order'],
       [append('x'), 'other-digest'],

@@ -12,9 +12,9 @@ import type { LogEntry } from './log.js';
 import type { AppendEntries, RaftMessage, RequestPreVote, RequestVote } from './messages.js';
 
 /**
- * How Raft's messages are made lies. Nothing in Raft is signed and nothing checked: one liar is enough to break it, and what it told
- * to whom can be shown, and proved by nobody. Votes in others' names can't be forged: nothing in a message says whose it is, the link does.
- * There are no checkpoints either.
+ * Mutates Raft messages for a Byzantine node. Raft signs nothing, so one Byzantine node can violate safety,
+ * and its equivocation can be detected but not proved. Impersonation is impossible because the link
+ * identifies the sender. Raft has no checkpoints to falsify.
  */
 export const forgery: Forgery<RaftMessage> = {
   wordOf,
@@ -63,13 +63,16 @@ function forge(message: RaftMessage, lie: Lie, { random }: LiarContext): RaftMes
   }
 }
 
-/** A candidate that claims a newer log than anybody has: who believes it may lose what was committed (5.4.1). */
+/**
+ * Makes a vote request claim a longer and newer log than the candidate has. Electing it may lose committed
+ * entries (section 5.4.1).
+ */
 function withoutGaps<Request extends RequestVote | RequestPreVote>(message: Request): Request {
   const { term, lastLogTerm, lastLogIndex } = message;
   return { ...message, lastLogTerm: Math.max(lastLogTerm, term - 1), lastLogIndex: lastLogIndex + 1_000 };
 }
 
-/** Other entries under the same terms and indexes: in another order, none at all in their places, or with changed bytes. */
+/** Returns an AppendEntries with the same terms and indexes, but with reordered or corrupted commands. */
 function forgeEntries(message: AppendEntries, lie: Lie, random: RandomState): RaftMessage | null {
   const { entries } = message;
   if (entries.length === 0) return null;
@@ -78,7 +81,9 @@ function forgeEntries(message: AppendEntries, lie: Lie, random: RandomState): Ra
   return lie === 'other-order' ? { ...message, entries: inOtherOrder(entries) } : null;
 }
 
-/** The commands change places; a single one makes way for an entry that changes nothing. Terms stay where they are. */
+/**
+ * Reverses the order of the commands and keeps the terms in place. A single command is replaced with a no-op.
+ */
 function inOtherOrder(entries: readonly LogEntry[]): readonly LogEntry[] {
   const commands = entries.flatMap((entry) => (entry.kind === 'command' ? [entry.command] : []));
   const isAlone = commands.length === 1;
@@ -93,7 +98,7 @@ function corrupted(entry: LogEntry, random: RandomState): LogEntry {
   return entry.kind === 'command' ? { ...entry, command: otherBytes(entry.command, random) } : entry;
 }
 
-/** Votes for every candidate, and says that it holds whatever it was sent. */
+/** Grants every vote request and acknowledges every AppendEntries without checking it. */
 function agree(message: RaftMessage): readonly RaftMessage[] {
   switch (message.type) {
     case 'requestVote':

@@ -21,7 +21,7 @@ const entry = (term: Reign, configuration: Configuration): LogEntry => ({
   configuration,
 });
 
-/** `a` leads term 1, and its first entry is committed. */
+/** Creates a cluster in which `a` leads term 1 and has committed its first entry. */
 function leading(): Watched {
   const watched = new Watched();
   watched.lead('a', 1);
@@ -30,26 +30,26 @@ function leading(): Watched {
   return watched;
 }
 
-describe('the checker of Raft’s rules, while voters change', () => {
-  it('election-needs-quorum: a leader with the votes of a minority', () => {
+describe('the Raft invariant checker during reconfiguration', () => {
+  it('detects a leader elected by a minority', () => {
     expect(new Watched().lead('a', 1, ['a'])).toBe('election-needs-quorum');
     expect(new Watched().lead('a', 1, ['a', 'c'])).toBeNull();
   });
 
-  it('election-needs-quorum: one with a majority of the old voters alone, while two configurations overlap', () => {
+  it('detects a leader elected by only the old voters of a joint configuration', () => {
     const watched = new Watched();
     watched.append('a', [entry(1, joint(['a', 'b', 'c'], ['a', 'd', 'e']))]);
     expect(watched.lead('a', 2, ['a', 'b', 'c'])).toBe('election-needs-quorum');
   });
 
-  it('commit-needs-quorum: learners are not counted', () => {
+  it('detects a commit that counts a learner', () => {
     const watched = leading();
     expect(watched.append('a', [entry(1, stable(['a', 'b', 'c'], ['d']))])).toBeNull();
     watched.append('d', [command(1), entry(1, stable(['a', 'b', 'c'], ['d']))]);
     expect(watched.commit('a', 2)).toBe('commit-needs-quorum');
   });
 
-  it('commit-needs-quorum: a majority of the new is needed as well as one of the old', () => {
+  it('detects a commit without a majority of the new voters in a joint configuration', () => {
     const watched = leading();
     const change = entry(1, joint(['a', 'b', 'c'], ['d', 'e']));
     expect(watched.append('a', [change])).toBeNull();
@@ -57,14 +57,14 @@ describe('the checker of Raft’s rules, while voters change', () => {
     expect(watched.commit('a', 2)).toBe('commit-needs-quorum');
   });
 
-  it('configuration-in-force: a server that goes on by the one before', () => {
+  it('detects a server that uses an outdated configuration', () => {
     const watched = leading();
     watched.append('b', [entry(1, stable(['a', 'b']))]);
     watched.state('b').configuration = stable(['a', 'b', 'c']);
     expect(watched.see('b')).toBe('configuration-in-force');
   });
 
-  it('configuration-in-force: a snapshot that carries a later one than its index has', () => {
+  it('detects a snapshot that contains a configuration from after its index', () => {
     const watched = leading();
     const later = { term: 1, index: 2, configuration: stable(['a', 'b']) };
     watched.append('b', [entry(1, later.configuration)]);
@@ -79,14 +79,14 @@ describe('the checker of Raft’s rules, while voters change', () => {
     );
   });
 
-  it('one-change-at-a-time: a configuration behind one that is not committed', () => {
+  it('detects a configuration appended before the previous one is committed', () => {
     const watched = leading();
     const passed = joint(['a', 'b', 'c'], ['a', 'b']);
     expect(watched.append('a', [entry(1, passed)])).toBeNull();
     expect(watched.append('a', [entry(1, stable(['a', 'b']))])).toBe('one-change-at-a-time');
   });
 
-  it('change-needs-own-commit: a configuration before an entry of the leader’s own term is committed', () => {
+  it('detects a configuration appended before the leader has committed an entry of its term', () => {
     const watched = leading();
     watched.lead('b', 2);
     expect(watched.append('b', [entry(2, joint(['a', 'b', 'c'], ['a', 'b']))])).toBe(
@@ -94,11 +94,11 @@ describe('the checker of Raft’s rules, while voters change', () => {
     );
   });
 
-  it('joint-first: other voters at once', () => {
+  it('detects a change of voters that skips the joint configuration', () => {
     expect(leading().append('a', [entry(1, stable(['a', 'b']))])).toBe('joint-first');
   });
 
-  it('joint-first: a C_new that is not the one that was agreed on', () => {
+  it('detects a C_new that differs from the incoming voters of the joint configuration', () => {
     const watched = leading();
     const passed = entry(1, joint(['a', 'b', 'c'], ['a', 'b']));
     for (const node of watchedVoters) watched.append(node, [passed]);

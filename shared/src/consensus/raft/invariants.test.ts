@@ -6,13 +6,13 @@ import * as logs from './log.js';
 import { rules } from './rules.js';
 import { command, nowMs, TestCluster, tick, Watched, watchedVoters } from './testing/index.js';
 
-describe('the checker of Raft’s rules', () => {
-  it('names each rule once, with a sentence', () => {
+describe('the Raft invariant checker', () => {
+  it('gives each invariant a unique name and a description', () => {
     expect(new Set(rules.map(({ name }) => name)).size).toBe(rules.length);
     for (const { sentence } of rules) expect(sentence).toMatch(/^[A-Zs].*\.$/);
   });
 
-  it('has nothing against a cluster that keeps them', () => {
+  it('reports no violation for a correct cluster', () => {
     const cluster = new TestCluster(3, { snapshotEveryEntries: 4, snapshotTrailingEntries: 1 });
     cluster.elect('s1');
     for (let i = 0; i < 20; i++) cluster.propose('s1', `${i}`);
@@ -24,14 +24,14 @@ describe('the checker of Raft’s rules', () => {
     expect(cluster.state('s1').commitIndex).toBeGreaterThan(20);
   });
 
-  it('election-safety: two leaders of one term', () => {
+  it('detects two leaders in one term', () => {
     const watched = new Watched();
     expect(watched.lead('a', 2)).toBeNull();
     expect(watched.lead('b', 3)).toBeNull();
     expect(watched.lead('c', 2)).toBe('election-safety');
   });
 
-  it('one-vote-a-term: another vote in the same term', () => {
+  it('detects a second vote in the same term', () => {
     const watched = new Watched();
     Object.assign(watched.state('a'), { currentTerm: 1, votedFor: 'b' });
     expect(watched.see('a')).toBeNull();
@@ -39,7 +39,7 @@ describe('the checker of Raft’s rules', () => {
     expect(watched.see('a')).toBe('one-vote-a-term');
   });
 
-  it('one-vote-a-term: a durable vote forgotten by a restart', () => {
+  it('detects a durable vote that changes across a restart', () => {
     const watched = new Watched();
     Object.assign(watched.state('a'), { currentTerm: 1, votedFor: 'b' });
     const value = { currentTerm: 1, votedFor: 'b' };
@@ -51,7 +51,7 @@ describe('the checker of Raft’s rules', () => {
     expect(watched.see('a', { type: 'start', now: nowMs, disk })).toBe('one-vote-a-term');
   });
 
-  it('a vote that a crash took before it was durable may be given anew', () => {
+  it('allows a different vote if a crash lost the first one before it was durable', () => {
     const watched = new Watched();
     Object.assign(watched.state('a'), { currentTerm: 1, votedFor: 'b' });
     watched.see('a');
@@ -62,7 +62,7 @@ describe('the checker of Raft’s rules', () => {
     expect(watched.see('a')).toBeNull();
   });
 
-  it('term-never-back: a lower term', () => {
+  it('detects a decreasing term', () => {
     const watched = new Watched();
     watched.state('a').currentTerm = 4;
     expect(watched.see('a')).toBeNull();
@@ -70,7 +70,7 @@ describe('the checker of Raft’s rules', () => {
     expect(watched.see('a')).toBe('term-never-back');
   });
 
-  it('leader-append-only: a leader cuts its log', () => {
+  it('detects a leader that truncates its own log', () => {
     const watched = new Watched();
     watched.append('a', [command(1), command(1)]);
     watched.lead('a', 2);
@@ -78,14 +78,14 @@ describe('the checker of Raft’s rules', () => {
     expect(watched.see('a')).toBe('leader-append-only');
   });
 
-  it('log-matching: another command under the same index and term', () => {
+  it('detects different commands with the same index and term', () => {
     const watched = new Watched();
     expect(watched.append('a', [command(1, 'x')])).toBeNull();
     expect(watched.append('b', [command(1, 'x')])).toBeNull();
     expect(watched.append('c', [command(1, 'y')])).toBe('log-matching');
   });
 
-  it('log-matching: an equal entry behind a different one', () => {
+  it('detects equal entries whose preceding entries differ', () => {
     const watched = new Watched();
     watched.append('a', [command(1), command(3)]);
     watched.append('b', [command(2)]);
@@ -101,12 +101,12 @@ describe('the checker of Raft’s rules', () => {
     return watched;
   };
 
-  it('leader-completeness: a later leader without a committed entry', () => {
+  it('detects a new leader that lacks a committed entry', () => {
     const watched = committed();
     expect(watched.lead('c', 2)).toBe('leader-completeness');
   });
 
-  it('leader-completeness: the same, when the commit is seen only after the election', () => {
+  it('detects a leader that lacks an entry whose commit is observed after the election', () => {
     const watched = new Watched();
     watched.lead('a', 1);
     watched.append('a', [command(1)]);
@@ -115,19 +115,19 @@ describe('the checker of Raft’s rules', () => {
     expect(watched.commit('a', 1)).toBe('leader-completeness');
   });
 
-  it('state-machine-safety: another entry applied at the same index', () => {
+  it('detects different entries applied at the same index', () => {
     const watched = committed();
     watched.append('c', [command(2, 'y')]);
     expect(watched.commit('c', 1)).toBe('state-machine-safety');
   });
 
-  it('state-machine-safety: an entry left out', () => {
+  it('detects a server that skips an entry when applying', () => {
     const watched = committed();
     const entries = [{ index: 2, reign: 1, command: null }];
     expect(watched.see('b', tick, [{ type: 'commit', entries }])).toBe('state-machine-safety');
   });
 
-  it('commit-needs-quorum: an entry that no quorum holds durably', () => {
+  it('detects a commit of an entry that is not durable on a quorum', () => {
     const watched = new Watched();
     watched.lead('a', 1);
     watched.append('a', [command(1)]);
@@ -135,14 +135,14 @@ describe('the checker of Raft’s rules', () => {
     expect(watched.commit('a', 1)).toBe('commit-needs-quorum');
   });
 
-  it('commit-needs-quorum: an entry of an earlier term, by counting', () => {
+  it('detects a leader that commits an entry of an earlier term by counting replicas', () => {
     const watched = new Watched();
     for (const node of watchedVoters) watched.append(node, [command(1)]);
     watched.lead('a', 2);
     expect(watched.commit('a', 1)).toBe('commit-needs-quorum');
   });
 
-  it('commit-needs-quorum: a follower ahead of every leader', () => {
+  it('detects a follower whose commit index is ahead of every leader’s', () => {
     const watched = committed();
     watched.append('b', [command(1)]);
     expect(watched.commit('b', 2)).toBe('commit-needs-quorum');
@@ -150,7 +150,7 @@ describe('the checker of Raft’s rules', () => {
 
   const ask = { type: 'requestVoteResponse', term: 1, voteGranted: true } as const;
 
-  it('promise-needs-disk: a vote, a term or an acknowledgement that leaves too early', () => {
+  it('detects a vote or acknowledgement that is sent before it is durable', () => {
     const watched = new Watched();
     Object.assign(watched.state('a'), { currentTerm: 1, votedFor: 'b' });
     const value = { currentTerm: 1, votedFor: 'b' };
@@ -170,7 +170,7 @@ describe('the checker of Raft’s rules', () => {
     expect(acknowledge(1)).toBeNull();
   });
 
-  it('promise-needs-disk: an entry taken for durable that is not on disk yet', () => {
+  it('detects a durable index that is ahead of the disk', () => {
     const watched = new Watched();
     watched.append('a', [command(1)]);
     watched.state('a').durability.durableIndex = 1;
@@ -180,7 +180,7 @@ describe('the checker of Raft’s rules', () => {
     expect(watched.see('a')).toBe('promise-needs-disk');
   });
 
-  it('vote-for-newer-logs: a vote for one whose log ends in an earlier term, or sooner', () => {
+  it('detects a vote for a candidate whose log is behind', () => {
     const watched = new Watched();
     watched.append('a', [command(1), command(2)]);
     const voteFor = (lastLogTerm: number, lastLogIndex: number) => {
@@ -196,7 +196,7 @@ describe('the checker of Raft’s rules', () => {
     expect(voteFor(2, 1)).toBe('vote-for-newer-logs');
   });
 
-  it('index-order: applied beyond committed, a snapshot beyond applied', () => {
+  it('detects an applied index beyond the commit index, and a snapshot beyond the applied index', () => {
     const watched = committed();
     watched.state('a').appliedIndex = 2;
     expect(watched.see('a')).toBe('index-order');
@@ -210,14 +210,14 @@ describe('the checker of Raft’s rules', () => {
     expect(watched.see('b')).toBe('index-order');
   });
 
-  it('commit-never-back: a lower commit or applied index in one life, and not after a crash', () => {
+  it('detects an applied index that decreases, except across a crash', () => {
     const watched = committed();
     watched.state('a').appliedIndex = 1;
     expect(watched.see('a')).toBeNull();
     watched.state('a').appliedIndex = 0;
     expect(watched.see('a')).toBe('commit-never-back');
     watched.checker.afterCrash('a');
-    Object.assign(watched.state('a'), { role: { name: 'follower' }, commitIndex: 0, handedIndex: 0 });
+    Object.assign(watched.state('a'), { role: { name: 'follower' }, commitIndex: 0, dispatchedIndex: 0 });
     expect(watched.see('a', { type: 'start', now: nowMs, disk: emptyDisk })).toBeNull();
   });
 });

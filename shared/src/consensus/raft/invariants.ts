@@ -48,20 +48,28 @@ type Logged = { readonly term: Reign; readonly prevTerm: Reign; readonly command
 type Committed = { readonly term: Reign; readonly command: Uint8Array | null };
 type Found = readonly [rule: RuleName, why: string];
 
-/** Costs what a step touches: entries appended and committed, never a whole log. */
+/**
+ * Checks Raft's safety invariants after each step. The cost depends on the entries that the step appends or
+ * commits, not on the log's length.
+ */
 export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
   readonly rules = rules;
   readonly #voters: readonly NodeId[];
   readonly #nodes = new Map<NodeId, NodeMemory>();
   readonly #leaders = new Map<Reign, NodeId>();
-  /** Entries that any log has held, by index; forgotten once every node has compacted them. */
+  /**
+   * Every entry that has appeared in any log, by index. An index is pruned once all nodes have compacted it.
+   */
   readonly #logged = new Map<Index, Logged[]>();
   readonly #committed = new Map<Index, Committed>();
-  /** The highest commit index that a leader has counted, and its entry's term: the term it was committed in. */
+  /** The highest index that any leader has committed, and the term in which it was committed. */
   #counted: Counted = { index: 0, term: 0 };
-  /** The present leaders, with the logs they were elected with: a commit that is seen late must be in them too. */
+  /**
+   * The current leaders and their logs at election time, so that commits observed later can be checked
+   * against those logs.
+   */
   readonly #leading = new Map<NodeId, Elected>();
-  /** Durable votes by term, of the newest terms. */
+  /** The durable votes of the most recent terms, by term and voter. */
   readonly #votes = new Map<Reign, Map<NodeId, NodeId>>();
   #forgotten: Index = 0;
 
@@ -104,7 +112,7 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
   afterCrash(node: NodeId): void {
     const memory = this.#nodes.get(node);
     if (memory === undefined) return;
-    // A write under way may reach the disk or not: the next start's image tells.
+    // A write in progress may or may not survive. The next `start` event shows which did.
     memory.mirror.pending.length = 0;
     memory.isLeader = false;
     this.#leading.delete(node);
@@ -141,12 +149,12 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
     const { offset, runs } = state.log;
     this.#leading.set(node, { term, offset, runs: runs.map(([first, runTerm]) => [first, runTerm]) });
     const other = this.#leaders.get(term);
-    if (other !== undefined) return ['election-safety', `${other} and ${node} both lead term ${term}`];
+    if (other !== undefined) return ['election-safety', `${other} and ${node} are both leaders of term ${term}`];
     this.#leaders.set(term, node);
     const votes = this.#votes.get(term);
     if (!holdsQuorum(newestSeen(memory.seen).configuration, (voter) => votes?.get(voter) === node)) {
       const voters = [...(votes ?? [])].filter(([, votedFor]) => votedFor === node).map(([voter]) => voter);
-      return ['election-needs-quorum', `${node} leads term ${term} with the votes of (${voters.join(', ')})`];
+      return ['election-needs-quorum', `${node} became leader of term ${term} with votes from only (${voters.join(', ')})`];
     }
     return this.#checkComplete(node);
   }
@@ -154,13 +162,14 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
   #checkComplete(node: NodeId): Found | null {
     const elected = this.#leading.get(node);
     const { index, term } = this.#counted;
-    // Entries before its log's beginning had been committed, and those that were committed later needn't be in it.
+    // Compacted entries are already committed, and a leader need not have entries that are committed in later
+    // terms.
     if (elected === undefined || index <= elected.offset || elected.term <= term) return null;
-    // Log matching makes the last committed entry stand for all before it.
+    // By Log Matching, a log that has the last committed entry also has all earlier ones.
     if (elected.runs.findLast(([first]) => first <= index)?.[1] === term) return null;
     return [
       'leader-completeness',
-      `${node} leads term ${elected.term} without entry ${index}, which was committed in term ${term}`,
+      `${node} is leader of term ${elected.term} without entry ${index}, which was committed in term ${term}`,
     ];
   }
 
@@ -180,7 +189,10 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
     return null;
   }
 
-  /** By induction: if equal (index, term) always have an equal entry and an equal term before, whole prefixes are equal. */
+  /**
+   * Checks Log Matching by induction: entries with the same index and term must have the same command and the
+   * same preceding term.
+   */
   #checkMatching(index: Index, entry: LogEntry, prevTerm: Reign): Found | null {
     const command = entry.kind === 'command' ? entry.command : null;
     let logged = this.#logged.get(index);
@@ -194,7 +206,7 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
       return null;
     }
     if (same.prevTerm === prevTerm && areEqual(same.command, command)) return null;
-    return ['log-matching', `two logs hold entry ${index} of term ${entry.term}, and differ up to it`];
+    return ['log-matching', `two logs contain entry ${index} of term ${entry.term}, but differ at or before it`];
   }
 
   #checkCommit(
@@ -213,18 +225,18 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
     if (term !== state.currentTerm) {
       return [
         'commit-needs-quorum',
-        `${node} commits ${commitIndex} of term ${term} by counting in ${state.currentTerm}`,
+        `${node} commits ${commitIndex} of term ${term} by counting replicas in term ${state.currentTerm}`,
       ];
     }
     const holds = (voter: NodeId): boolean => {
       const mirror = this.#nodes.get(voter)?.mirror;
       return mirror !== undefined && holdsDurably(mirror, commitIndex, term);
     };
-    // The commit was counted before the configurations that this step enters because of it.
+    // Use the configuration from before this step, because the commit itself may have triggered a new one.
     const { configuration } = entered[0]?.before ?? newestSeen(memory.seen);
     if (!holdsQuorum(configuration, holds)) {
       const holders = [...this.#nodes.keys()].filter(holds).join(', ');
-      return ['commit-needs-quorum', `${node} commits ${commitIndex}, which only (${holders}) hold durably`];
+      return ['commit-needs-quorum', `${node} commits ${commitIndex}, which is durable only on (${holders})`];
     }
     if (commitIndex > this.#counted.index) this.#counted = { index: commitIndex, term };
     for (const other of this.#leading.keys()) {
@@ -248,7 +260,7 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
         } else if (before.term !== term || !areEqual(before.command, command)) {
           return [
             'state-machine-safety',
-            `entry ${index} is applied as term ${before.term}'s and as term ${term}'s`,
+            `entry ${index} is applied with both term ${before.term} and term ${term}`,
           ];
         }
       }
@@ -259,7 +271,7 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
   #forget(): void {
     let lowest = Number.POSITIVE_INFINITY;
     for (const { offset, lastIndex: last, mirror } of this.#nodes.values()) {
-      // A node that waits to be made a voter has compacted nothing, and holds nothing either.
+      // Skip nodes with empty logs, such as those waiting to be added, which would otherwise block pruning.
       if (last > 0) lowest = Math.min(lowest, offset, mirror.offset);
     }
     for (let index = this.#forgotten + 1; index <= lowest; index++) {
@@ -270,7 +282,7 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
   }
 }
 
-/** Votes are kept for as many terms: an election is over long before. */
+/** Number of terms for which votes are retained. Any election ends long before its votes are evicted. */
 const votedTermsMax = 256;
 
 type Counted = { readonly index: Index; readonly term: Reign };
@@ -295,7 +307,7 @@ function freshMemory(voters: readonly NodeId[]): NodeMemory {
   };
 }
 
-/** A new life: what counts for "never back" is what the last one had made durable. */
+/** Resets a node's history after a restart. Monotonicity is then checked against the durable state only. */
 function forgetVolatile(memory: NodeMemory, state: RaftState): void {
   const { currentTerm, votedFor } = hardStateOf(memory.mirror);
   memory.term = currentTerm;
@@ -315,7 +327,10 @@ function checkTermAndVote(memory: NodeMemory, state: RaftState): Found | null {
   return null;
 }
 
-/** Section 5.4.1, where it is done: that a leader lacks something shows in few elections. */
+/**
+ * Checks the election restriction (section 5.4.1) on each vote, because a wrong vote only rarely elects an
+ * incomplete leader.
+ */
 function checkVote(
   { log }: RaftState,
   event: ProcessEvent<RaftMessage>,
@@ -330,25 +345,25 @@ function checkVote(
       effect.type === 'send' && effect.message.type === 'requestVoteResponse' && effect.message.voteGranted,
   );
   if (!votes || !isBehind) return null;
-  const why = `votes for ${event.from}, whose log ends with ${lastLogIndex} of term ${lastLogTerm}, its own with ${index} of term ${term}`;
+  const why = `votes for ${event.from}, whose last entry is ${lastLogIndex} of term ${lastLogTerm}, although its own is ${index} of term ${term}`;
   return ['vote-for-newer-logs', why];
 }
 
-/** Checks the configurations that a leader enters by itself; followers copy theirs. */
+/** Checks the configuration entries that a leader appends. Followers only copy them. */
 function checkChanges(state: RaftState, entered: readonly EnteredNow[]): Found | null {
   const { role, commitIndex, currentTerm, log } = state;
   if (role.name !== 'leader') return null;
   for (const { before, now } of entered) {
     if (before.index > commitIndex) {
-      const why = `enters ${now.index} while the configuration of ${before.index} is not committed`;
+      const why = `appends a configuration at ${now.index} while the one at ${before.index} is not committed`;
       return ['one-change-at-a-time', why];
     }
     if (termAt(log, commitIndex) !== currentTerm) {
-      const why = `enters ${now.index} with ${commitIndex} committed, of term ${termAt(log, commitIndex)}`;
+      const why = `appends a configuration at ${now.index} while the last committed entry, ${commitIndex}, is from term ${termAt(log, commitIndex)}`;
       return ['change-needs-own-commit', why];
     }
     if (!isNextOf(before.configuration, now.configuration)) {
-      return ['joint-first', `enters ${now.index}, which is no next step from that of ${before.index}`];
+      return ['joint-first', `the configuration at ${now.index} is not a valid successor of the one at ${before.index}`];
     }
   }
   return null;
@@ -361,7 +376,7 @@ function checkInForce(
 ): Found | null {
   const { index, configuration } = newestSeen(seen);
   if (configuration !== state.configuration && !sameConfiguration(configuration, state.configuration)) {
-    return ['configuration-in-force', `goes by another configuration than entry ${index}'s`];
+    return ['configuration-in-force', `uses a configuration other than the latest one, at entry ${index}`];
   }
   for (const effect of effects) {
     if (effect.type !== 'takeSnapshot') continue;
@@ -369,7 +384,7 @@ function checkInForce(
     const held = seenAt(seen, effect.index);
     const { index: carried, configuration: shown } = meta.configuration;
     if (held === null || (held.index === carried && sameConfiguration(held.configuration, shown))) continue;
-    const why = `a snapshot of ${effect.index} carries the configuration of ${carried}`;
+    const why = `the snapshot at ${effect.index} contains the wrong configuration, from entry ${carried}`;
     return ['configuration-in-force', why];
   }
   return null;
@@ -387,11 +402,14 @@ function checkAppendOnly(
   if (!cut && lastIndex(state.log) >= memory.lastIndex) return null;
   return [
     'leader-append-only',
-    `a leader's log of ${memory.lastIndex} entries was cut to ${lastIndex(state.log)}`,
+    `a leader's log of ${memory.lastIndex} entries was truncated to ${lastIndex(state.log)}`,
   ];
 }
 
-/** Only those who ask for pre-votes, or answer them, promise nothing: no term is raised by it. */
+/**
+ * Checks that the term, vote and entries behind each message are durable when it is sent. PreVote requests
+ * are exempt.
+ */
 function checkPromises(mirror: DiskMirror, effects: readonly Effect<RaftMessage>[]): Found | null {
   for (const effect of effects) {
     if (effect.type !== 'send' || !('term' in effect.message) || effect.message.type === 'requestPreVote')
@@ -400,10 +418,10 @@ function checkPromises(mirror: DiskMirror, effects: readonly Effect<RaftMessage>
     const { currentTerm: held, votedFor } = hardStateHeldBy(mirror, after);
     const heldIndex = lastIndexHeldBy(mirror, after);
     if (message.term > held)
-      return ['promise-needs-disk', `${message.type} of term ${message.term} leaves with ${held} on disk`];
+      return ['promise-needs-disk', `${message.type} of term ${message.term} is sent with term ${held} on disk`];
     const isVote = message.type === 'requestVoteResponse' && message.voteGranted;
     if (isVote && message.term === held && votedFor !== to) {
-      return ['promise-needs-disk', `a vote for ${to} leaves with one for ${votedFor} on disk`];
+      return ['promise-needs-disk', `a vote for ${to} is sent with a vote for ${votedFor} on disk`];
     }
     const claimed = 'matchIndex' in message ? message.matchIndex : 0;
     if (claimed > heldIndex) {
@@ -413,12 +431,15 @@ function checkPromises(mirror: DiskMirror, effects: readonly Effect<RaftMessage>
   return null;
 }
 
-/** What it takes for durable it will say, or count as its own copy. */
+/**
+ * Checks that the entry at `durableIndex` is really on disk, since the node acknowledges it and counts it
+ * towards a commit.
+ */
 function checkDurable(mirror: DiskMirror, { durability, log }: RaftState): Found | null {
   const { durableIndex } = durability;
   const term = termAt(log, durableIndex);
   if (term === null || durableIndex === 0 || holdsDurably(mirror, durableIndex, term)) return null;
-  return ['promise-needs-disk', `takes entry ${durableIndex} of term ${term} for durable, and it is not`];
+  return ['promise-needs-disk', `treats entry ${durableIndex} of term ${term} as durable, but it is not on disk`];
 }
 
 function checkIndexes(memory: NodeMemory, state: RaftState): Found | null {

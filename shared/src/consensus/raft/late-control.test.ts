@@ -4,7 +4,7 @@ import { configurationOf } from './configuration.js';
 import type { RaftMessage } from './messages.js';
 import { TestCluster } from './testing/index.js';
 
-describe('an administrator’s request that comes late, or twice', () => {
+describe('a delayed or duplicate reconfiguration request', () => {
   const late: RaftMessage = {
     type: 'controlRequest',
     client: 'z',
@@ -14,7 +14,7 @@ describe('an administrator’s request that comes late, or twice', () => {
     action: { kind: 'reconfigure', voters: ['s1', 's2', 's4'] },
   };
 
-  it('does not undo what was agreed on since', () => {
+  it('does not undo a later reconfiguration', () => {
     const cluster = new TestCluster(4, {}, 1, 3);
     cluster.elect('s1');
     cluster.step('s1', { type: 'deliver', from: 'z', message: late });

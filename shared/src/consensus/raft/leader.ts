@@ -31,7 +31,10 @@ import type { LeaderRole } from './state.js';
 import { commitTimer, commitUpTo, electionTimer, heartbeatTimer, type Step } from './step.js';
 import { pursueTransfer, tendTransfer } from './transfer.js';
 
-/** Section 5.2, and section 8: a new leader commits an entry of its own term, since only that tells it what is committed. */
+/**
+ * Converts to leader (section 5.2) and appends a no-op. A new leader knows the commit index only after
+ * committing an entry of its own term (section 8).
+ */
 export function becomeLeader(step: Step): void {
   const { state } = step;
   const { self, log, commitIndex, currentTerm: term } = state;
@@ -59,7 +62,10 @@ export function becomeLeader(step: Step): void {
   replicate(step, leader);
 }
 
-/** Each heartbeat also looks whether a quorum still answers (dissertation 6.2), and after what is under way. */
+/**
+ * Sends heartbeats, steps down if no quorum has responded recently (dissertation 6.2), and checks on any
+ * transfer or reconfiguration in progress.
+ */
 export function onHeartbeatTimeout(step: Step, leader: LeaderRole): void {
   const { configuration, options } = step.state;
   if (options.checkQuorum && !isQuorum(configuration, (node) => isHeard(step, leader, node))) {
@@ -78,7 +84,10 @@ export function onHeartbeatTimeout(step: Step, leader: LeaderRole): void {
   tendChange(step, leader);
 }
 
-/** All writes of a message go into the log together, and to disk and followers at the same time (dissertation 10.2.1). */
+/**
+ * Handles a batch of client requests. Its writes are appended together, then persisted and replicated in
+ * parallel (dissertation 10.2.1).
+ */
 export function onClientRequests(step: Step, leader: LeaderRole, message: ClientRequests): void {
   const { client, requests } = message;
   const { writes, reads } = takeRequests(step, leader, client, requests, roomIn(step, leader));
@@ -86,7 +95,9 @@ export function onClientRequests(step: Step, leader: LeaderRole, message: Client
   addReads(step, leader, reads);
 }
 
-/** Beside what waits already; while leadership is on its way to another, no write is taken. */
+/**
+ * Returns how many more requests the leader can accept. It accepts no writes during a leadership transfer.
+ */
 function roomIn({ state }: Step, { uncommittedBytes, transfer }: LeaderRole): Room {
   const { log, commitIndex, options } = state;
   const { pendingRequestsMax: pendingMax, uncommittedEntriesMax, uncommittedBytesMax } = options;
@@ -119,7 +130,7 @@ export function onAppendEntriesResponse(
 ): void {
   const progress = progressOf(leader, from);
   progress.heardAt = step.now;
-  // Accepting or not, who answers in this term takes this node for its leader.
+  // Even a rejection in this term confirms that the follower recognises this leader.
   progress.round = Math.max(progress.round, Math.min(message.round, leader.round));
   if (message.success) {
     onMatch(step.state, progress, message.matchIndex);
@@ -133,7 +144,7 @@ export function onAppendEntriesResponse(
   pursue(step, leader, from);
 }
 
-/** Goes on with a transfer or a change of voters that waits for a follower to hold the log. */
+/** Advances a leadership transfer or reconfiguration that is waiting for this follower to catch up. */
 function pursue(step: Step, leader: LeaderRole, from: NodeId): void {
   if (leader.transfer !== null) pursueTransfer(step, leader, leader.transfer);
   onCatchUp(step, leader, from);
@@ -147,7 +158,7 @@ export function onInstallSnapshotResponse(
 ): void {
   const progress = progressOf(leader, from);
   progress.heardAt = step.now;
-  // The wait is over, wherever the follower stands: the log may have been compacted beyond the snapshot meanwhile.
+  // Always leave snapshot mode, even if the log has since been compacted beyond that snapshot.
   becomeProbe(progress);
   onMatch(step.state, progress, message.matchIndex);
   advanceCommit(step, leader);
@@ -155,7 +166,10 @@ export function onInstallSnapshotResponse(
   pursue(step, leader, from);
 }
 
-/** The host's transfer has ended; whether the follower could use it, its answer will say. */
+/**
+ * Handles the end of a snapshot transfer. The follower reports separately whether it has installed the
+ * snapshot.
+ */
 export function onSnapshotSent(step: Step, leader: LeaderRole, to: NodeId, ok: boolean): void {
   const progress = progressOf(leader, to);
   if (progress.mode !== 'snapshot') return;
@@ -164,26 +178,31 @@ export function onSnapshotSent(step: Step, leader: LeaderRole, to: NodeId, ok: b
 }
 
 /**
- * The link has ended, or is new: what was on its way is lost, and the follower may have restarted. The host goes on by
- * itself with a snapshot that it is sending.
+ * Returns a follower to probing when its link goes up or down, because messages may be lost and the follower
+ * may have restarted. A snapshot transfer in progress is left to the runtime.
  */
 export function onPeerChange(step: Step, leader: LeaderRole, peer: NodeId, isUp: boolean): void {
   const progress = progressOf(leader, peer);
   if (progress.mode === 'snapshot' && progress.installBy === null) return;
   becomeProbe(progress);
-  // Where only a snapshot could help, the next heartbeat asks first: the follower may have installed the last one.
+  // Before sending another snapshot, wait for the next heartbeat's response: the follower may have installed
+  // the last one.
   progress.isPaused = !isUp || progress.nextIndex <= step.state.log.offset;
   replicateTo(step, leader, peer);
 }
 
-/** A part of this node's own log is durable: only now it counts for its own quorum. */
+/**
+ * Recomputes the commit index after a local write, because the leader's own entries count only once they are
+ * durable.
+ */
 export function onOwnWrite(step: Step, leader: LeaderRole): void {
   advanceCommit(step, leader);
 }
 
 /**
- * Sections 5.3 and 5.4.2: what a quorum holds durably is committed, if it is of this term; older entries only by an entry
- * of this term above them, or they could still be overwritten (Figure 8).
+ * Commits the highest entry that is durable on a quorum, provided that it is from the current term (sections
+ * 5.3 and 5.4.2). Older entries are committed only indirectly, because they could still be overwritten
+ * (Figure 8).
  */
 function advanceCommit(step: Step, leader: LeaderRole): void {
   const { state } = step;
@@ -203,7 +222,10 @@ function advanceCommit(step: Step, leader: LeaderRole): void {
   advanceChange(step, leader);
 }
 
-/** Followers learn the commit index with the next entries, or alone when none come soon: a busy leader sends no more. */
+/**
+ * Schedules a message with the new commit index. It is delayed by `commitNoticeMs`, so that the next entries
+ * can carry the index instead.
+ */
 function tellCommit(step: Step, leader: LeaderRole): void {
   const { commitIndex, options } = step.state;
   if (options.commitNoticeMs === 0) return sendCommitIndex(step, leader);
@@ -215,7 +237,8 @@ function tellCommit(step: Step, leader: LeaderRole): void {
 export function onCommitTimeout(step: Step, leader: LeaderRole): void {
   const hasRisen = leader.noticeIndex !== step.state.commitIndex;
   leader.noticeIndex = null;
-  // Where commit follows commit, entries carry all but the last one's index: a notice each time would double the messages.
+  // While commits keep advancing, new entries carry the index. A notice for each commit would double the
+  // number of messages.
   if (hasRisen) tellCommit(step, leader);
   else sendCommitIndex(step, leader);
 }

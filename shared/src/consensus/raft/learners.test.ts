@@ -24,7 +24,7 @@ import {
 describe('learners (dissertation 4.2.1)', () => {
   const learning: Configuration = { voters: ['a', 'b', 'c'], incoming: null, learners: ['d', 'e'] };
 
-  it('are never counted', () => {
+  it('do not count towards election or commit quorums', () => {
     const state = holding(learning, { preVote: false });
     timeout(state, 'election');
     persisted(state, state.durability.lastWrite);
@@ -38,7 +38,7 @@ describe('learners (dissertation 4.2.1)', () => {
     expect(state.commitIndex).toBe(2);
   });
 
-  it('start no election, and vote when they are asked: they may be voters by now', () => {
+  it('start no elections but grant votes, since they may already have been promoted', () => {
     const state = server({ currentTerm: 1, voters: ['b', 'c'] });
     deliver(state, 'b', append([entry(1, { voters: ['b', 'c'], incoming: null, learners: ['a'] })]), 0);
     expect(timeout(state, 'election')).toEqual([]);
@@ -47,13 +47,13 @@ describe('learners (dissertation 4.2.1)', () => {
     expect(state).toMatchObject({ currentTerm: 2, votedFor: 'c' });
   });
 
-  it('a node that the run did not begin with waits, idle, until it is made a voter', () => {
+  it('a node outside the initial configuration stays idle until it is added', () => {
     const cluster = new TestCluster(4, {}, 1, 3);
     cluster.pass(5_000);
     expect(cluster.state('s4')).toMatchObject({ role: { name: 'follower' }, currentTerm: 0 });
   });
 
-  it('one that takes a whole election timeout for a round gets another round, over what came meanwhile', () => {
+  it('starts another catch-up round for a learner whose round exceeded an election timeout', () => {
     const state = lead(server({ voters: ['a', 'b', 'c'] }));
     deliver(state, 'b', accepted(1, 1));
     deliver(state, 'z', reconfigure(7, 'a', 'b', 'd'));
@@ -65,7 +65,7 @@ describe('learners (dissertation 4.2.1)', () => {
     expect(state.configuration).toEqual(joint(['a', 'b', 'c'], ['a', 'b', 'd']));
   });
 
-  it('one that takes too many rounds is given up', () => {
+  it('aborts the change when a learner needs too many catch-up rounds', () => {
     const state = lead(server({ voters: ['a', 'b', 'c'] }, { catchUpRoundsMax: 3 }));
     deliver(state, 'b', accepted(1, 1));
     deliver(state, 'z', reconfigure(7, 'a', 'b', 'd'));
@@ -80,13 +80,13 @@ describe('learners (dissertation 4.2.1)', () => {
         { code: 'configuration-entered', data: { voters: 'a b c' } },
       ],
     ]);
-    // Nobody asked for the voters to stay as they are, and nobody is answered when that is done.
+    // Removing the learners has no requester, so its completion sends no response.
     persisted(state, state.durability.lastWrite);
     expect(sent(deliver(state, 'b', accepted(3, 1))).map(({ to }) => to)).not.toContain(undefined);
     expect(state.role).toMatchObject({ change: null });
   });
 
-  it('a change that is late by the leader’s own disk is not given up: everybody whom it needs answers', () => {
+  it('does not abort a change past its deadline while all required voters are responsive', () => {
     const state = lead(
       server({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10 }),
     );
@@ -96,7 +96,7 @@ describe('learners (dissertation 4.2.1)', () => {
     expect(state.role).toMatchObject({ change: { target: ['a', 'b'] } });
   });
 
-  it('a newcomer that never answers is given up: the voters stay, and the next change may begin', () => {
+  it('aborts the change if a new server never responds, and allows the next change', () => {
     const cluster = new TestCluster(5, { catchUpTimeoutMs: 2_000 }, 1, 3);
     cluster.elect('s1');
     cluster.crash('s4');
@@ -109,7 +109,7 @@ describe('learners (dissertation 4.2.1)', () => {
     expect(cluster.answers).toContainEqual({ request: next, status: 'ok', result: new Uint8Array() });
   });
 
-  it('who asks for the voters as they are calls off a change that waits', () => {
+  it('cancels a pending change when a request asks for the current voters', () => {
     const cluster = new TestCluster(5, {}, 1, 3);
     cluster.elect('s1');
     cluster.crash('s4');
@@ -126,7 +126,7 @@ describe('learners (dissertation 4.2.1)', () => {
     expect(cluster.answered(next)).toEqual(['ok']);
   });
 
-  it('what was asked before the learners came calls nothing off', () => {
+  it('does not cancel a change for a request that predates the learners’ configuration', () => {
     const state = lead(server({ voters: ['a', 'b', 'c'] }));
     deliver(state, 'b', accepted(1, 1));
     deliver(state, 'z', reconfigure(7, 'a', 'b', 'd'));
@@ -138,7 +138,7 @@ describe('learners (dissertation 4.2.1)', () => {
   });
 
   it.each(['constructor', 'toString'])(
-    'one that is named %s, as a part of every object, is one like any other',
+    'treats a learner named %s, like an inherited object property, as an ordinary node',
     (name) => {
       const cluster = new TestCluster(3);
       cluster.elect('s1');
@@ -149,7 +149,7 @@ describe('learners (dissertation 4.2.1)', () => {
     },
   );
 
-  it('one that the log no longer reaches gets a snapshot first', () => {
+  it('sends a snapshot to a learner that needs compacted entries', () => {
     const cluster = new TestCluster(4, { snapshotEveryEntries: 5, snapshotTrailingEntries: 0 }, 1, 3);
     cluster.elect('s1');
     for (let i = 0; i < 20; i++) {
@@ -163,7 +163,7 @@ describe('learners (dissertation 4.2.1)', () => {
     expect(cluster.state('s4').configuration).toEqual(stable('s1', 's2', 's3', 's4'));
   });
 
-  it('joins a cluster of which none of the first voters is left', () => {
+  it('adds a server after all the initial voters have left', () => {
     const cluster = new TestCluster(6, {}, 1, 2);
     cluster.elect('s1');
     cluster.reconfigure('s1', 's3', 's4');
@@ -177,8 +177,8 @@ describe('learners (dissertation 4.2.1)', () => {
   });
 });
 
-describe('a change that would leave nobody to lead (dissertation 4.2.1)', () => {
-  it('waits while newcomers that had caught up are gone again, and is given up', () => {
+describe('a reconfiguration that would lose the quorum (dissertation 4.2.1)', () => {
+  it('aborts the change if new servers crash after catching up', () => {
     const cluster = new TestCluster(6, { catchUpTimeoutMs: 5_000 }, 1, 3);
     cluster.elect('s1');
     cluster.crash('s6');
@@ -195,7 +195,7 @@ describe('a change that would leave nobody to lead (dissertation 4.2.1)', () => 
     expect(cluster.answered(request)).toEqual(['ok']);
   });
 
-  it('waits for a voter that is long dead where a living one is to go, and is done once that is back', () => {
+  it('delays removing a live voter until a crashed voter returns', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     cluster.crash('s3');
@@ -212,7 +212,7 @@ describe('a change that would leave nobody to lead (dissertation 4.2.1)', () => 
     expect(cluster.state('s3').configuration).toEqual(stable('s1', 's3'));
   });
 
-  it('waits for one newcomer of three that is gone, though the other two would be a majority', () => {
+  it('waits for all new servers, even if the responsive ones form a majority', () => {
     const cluster = new TestCluster(6, {}, 1, 3);
     cluster.elect('s1');
     cluster.crash('s6');
@@ -225,7 +225,7 @@ describe('a change that would leave nobody to lead (dissertation 4.2.1)', () => 
     expect(cluster.state('s1').configuration).toMatchObject({ incoming: null, learners: ['s4', 's5', 's6'] });
   });
 
-  it('is not begun by a leader that a voter which it needs has never answered', () => {
+  it('does not begin joint consensus if a required voter has never responded to this leader', () => {
     const cluster = new TestCluster(3);
     cluster.crash('s3');
     cluster.elect('s1');
@@ -234,7 +234,7 @@ describe('a change that would leave nobody to lead (dissertation 4.2.1)', () => 
     expect(cluster.state('s1').configuration).toEqual(stable('s1', 's2', 's3'));
   });
 
-  it('tells whom it waited for; once two configurations overlap it is not given up any more', () => {
+  it('names the slow learner at the deadline, but never aborts once joint consensus has begun', () => {
     const state = lead(server({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }));
     for (const from of ['b', 'c']) deliver(state, from, accepted(1, 1));
     deliver(state, 'z', reconfigure(7, 'a', 'd'));
@@ -253,7 +253,7 @@ describe('a change that would leave nobody to lead (dissertation 4.2.1)', () => 
     expect(codes(timeout(state, 'heartbeat', nowMs + 5_000))).toEqual([]);
   });
 
-  it('tells which voter it waited for, and none that answers', () => {
+  it('names only the unresponsive voter when it aborts a change', () => {
     const state = lead(server({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }));
     deliver(state, 'b', accepted(1, 1));
     deliver(state, 'z', reconfigure(7, 'a', 'c'));
@@ -263,7 +263,7 @@ describe('a change that would leave nobody to lead (dissertation 4.2.1)', () => 
     });
   });
 
-  it('is refused when that voter never comes, and the voters stay', () => {
+  it('refuses the change and keeps the voters if a required voter never returns', () => {
     const cluster = new TestCluster(3, { catchUpTimeoutMs: 2_000 });
     cluster.elect('s1');
     cluster.crash('s3');

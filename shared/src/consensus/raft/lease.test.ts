@@ -7,7 +7,7 @@ import type { RaftState } from './state.js';
 import { deliver, lead, notes, nowMs, persisted, sent, server, step, timeout } from './testing/index.js';
 
 const leases = { leaseReads: true, clockDriftPercent: 25 };
-/** With the election timeout of 150 ms of these tests. */
+/** The lease duration for the 150 ms election timeout that these tests use. */
 const leaseMs = 150 / 1.25;
 
 const about = { client: 'z', hops: 0, configuration: { term: 0, index: 0 } };
@@ -40,7 +40,7 @@ const heartbeat: RaftMessage = {
   round: 0,
 };
 
-/** Server `a` leads b and c; its entry is committed, and the heartbeat of `nowMs` is on its way. */
+/** Creates leader `a` of `b` and `c`, with its no-op committed and a heartbeat sent at `nowMs`. */
 function leading(options: object = leases): RaftState {
   const state = lead(server({ voters: ['a', 'b', 'c'] }, options));
   deliver(state, 'b', accepted(1, 0));
@@ -48,7 +48,7 @@ function leading(options: object = leases): RaftState {
   return state;
 }
 
-/** True when a read is answered without asking anybody. */
+/** Sends a read and returns whether the leader serves it without contacting its followers. */
 function answersAlone(state: RaftState, now: number): boolean {
   const effects = deliver(state, 'z', read, now);
   const asks = sent(effects).some(({ message }) => message.type === 'appendEntries');
@@ -58,7 +58,7 @@ function answersAlone(state: RaftState, now: number): boolean {
 }
 
 describe('lease reads (dissertation 6.4.1)', () => {
-  it('a read is answered at once while a quorum has heard this leader within an election timeout, less the drift', () => {
+  it('serves reads locally for an election timeout minus drift after a quorum acknowledges a heartbeat', () => {
     const state = leading();
     expect(answersAlone(state, nowMs + 1)).toBe(false);
     const fresh = leading();
@@ -67,13 +67,13 @@ describe('lease reads (dissertation 6.4.1)', () => {
     expect(answersAlone(fresh, nowMs + leaseMs)).toBe(false);
   });
 
-  it('the lease counts from when the round was sent, not from when it was answered', () => {
+  it('measures the lease from when the heartbeat was sent, not from its acknowledgement', () => {
     const state = leading();
     deliver(state, 'b', accepted(1, 1), nowMs + leaseMs - 10);
     expect(answersAlone(state, nowMs + leaseMs + 5)).toBe(false);
   });
 
-  it('an answer to an earlier round is worth no more than that round', () => {
+  it('extends the lease only from the round that a response acknowledges', () => {
     const state = leading();
     timeout(state, 'heartbeat', nowMs + 100);
     deliver(state, 'b', accepted(1, 1), nowMs + 110);
@@ -84,7 +84,7 @@ describe('lease reads (dissertation 6.4.1)', () => {
     expect(answersAlone(other, nowMs + leaseMs)).toBe(true);
   });
 
-  it('remembers as many rounds as it can still use, and forgets those that a quorum has echoed', () => {
+  it('tracks at most 64 pending rounds and drops those that a quorum has acknowledged', () => {
     const state = leading();
     const rounds = () =>
       state.role.name === 'leader' ? state.role.lease.rounds.map(({ round }) => round) : [];
@@ -94,18 +94,18 @@ describe('lease reads (dissertation 6.4.1)', () => {
     expect(rounds()).toEqual([71]);
   });
 
-  it('rests on clocks that keep to the drift that is assumed, and never jump; without leases on none', () => {
+  it('assumes bounded drift and no clock jumps only when lease reads are on', () => {
     expect(leaseBound(server({}, leases).options)).toEqual({ driftPercent: 25, jumps: false });
     expect(leaseBound(server().options)).toBeNull();
   });
 
-  it('is off unless it is asked for', () => {
+  it('does not serve lease reads by default', () => {
     const state = leading({});
     deliver(state, 'b', accepted(1, 1), nowMs + 1);
     expect(answersAlone(state, nowMs + 2)).toBe(false);
   });
 
-  it('a leader without a committed entry of its term refuses reads, lease or not', () => {
+  it('holds reads until the leader has committed an entry of its term, even with a lease', () => {
     const state = lead(server({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }, leases));
     timeout(state, 'heartbeat', nowMs);
     deliver(state, 'b', { ...accepted(1, 1), term: 2 } as RaftMessage, nowMs + 1);
@@ -113,7 +113,7 @@ describe('lease reads (dissertation 6.4.1)', () => {
     expect(deliver(state, 'z', read, nowMs + 2)).toEqual([]);
   });
 
-  it('a lease is given up before TimeoutNow is sent, and for the rest of the term', () => {
+  it('disables the lease for the rest of the term when it sends TimeoutNow', () => {
     const state = leading();
     deliver(state, 'b', accepted(1, 1), nowMs + 1);
     const action = { kind: 'transferLeadership' as const, to: 'b' };
@@ -122,12 +122,12 @@ describe('lease reads (dissertation 6.4.1)', () => {
     expect(answersAlone(state, nowMs + 3)).toBe(false);
     deliver(state, 'c', accepted(1, 2), nowMs + 100);
     timeout(state, 'heartbeat', nowMs + 160);
-    expect(state.role).toMatchObject({ name: 'leader', transfer: null, lease: { isForgone: true } });
+    expect(state.role).toMatchObject({ name: 'leader', transfer: null, lease: { isDisabled: true } });
     deliver(state, 'b', accepted(1, 3), nowMs + 161);
     expect(answersAlone(state, nowMs + 162)).toBe(false);
   });
 
-  it('a change of pace ends it, rounds on their way included; a later round earns it again', () => {
+  it('ends the lease on a speed change and renews it only with a later round', () => {
     const state = leading();
     deliver(state, 'b', accepted(1, 1), nowMs + 1);
     timeout(state, 'heartbeat', nowMs + 50);
@@ -139,7 +139,7 @@ describe('lease reads (dissertation 6.4.1)', () => {
     expect(answersAlone(state, nowMs + 102)).toBe(true);
   });
 
-  it('a new configuration ends it: another quorum has to confirm', () => {
+  it('ends the lease when a new configuration is appended', () => {
     const state = leading();
     deliver(state, 'b', accepted(1, 1), nowMs + 1);
     const action = { kind: 'reconfigure' as const, voters: ['a', 'b'] };
@@ -147,21 +147,21 @@ describe('lease reads (dissertation 6.4.1)', () => {
     expect(state.role).toMatchObject({ lease: { until: 0 } });
   });
 
-  it('needs followers that help no other leader: without checkQuorum it cannot be had', () => {
+  it('rejects leaseReads without checkQuorum', () => {
     expect(() => server({}, { leaseReads: true, checkQuorum: false })).toThrow(
       'leaseReads needs checkQuorum',
     );
   });
 });
 
-describe('a voter that has heard a leader helps nobody within the minimum election timeout (4.2.3)', () => {
+describe('a follower with an active leader (dissertation 4.2.3)', () => {
   const voter = (options: object = leases): RaftState => {
     const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
     deliver(state, 'b', heartbeat);
     return state;
   };
 
-  it('nor in a later term that it has taken over meanwhile, in which nobody leads yet', () => {
+  it('rejects candidates for a minimum election timeout, even after adopting a higher term', () => {
     const state = voter();
     const late: RaftMessage = {
       type: 'requestPreVoteResponse',
@@ -176,7 +176,7 @@ describe('a voter that has heard a leader helps nobody within the minimum electi
     expect(answer(nowMs + 150)).toMatchObject([{ voteGranted: true }]);
   });
 
-  it('nor itself, when somebody fires its timer by hand in a lab that stands still', () => {
+  it('starts no election when its timer is fired by hand during a lease grant', () => {
     const state = voter();
     const effects = timeout(state, 'election', nowMs + 149);
     expect(sent(effects)).toEqual([]);
@@ -188,7 +188,7 @@ describe('a voter that has heard a leader helps nobody within the minimum electi
     expect(state.role.name).toBe('pre-candidate');
   });
 
-  it('without leases nothing rests on its own timer: fired by hand, it shows how the others refuse', () => {
+  it('starts a PreVote when its timer is fired by hand and lease reads are off', () => {
     const state = voter({});
     expect(sent(timeout(state, 'election', nowMs + 1))).toHaveLength(2);
   });
@@ -201,8 +201,8 @@ it('does not echo the round of a stale term, which a re-elected leader would cou
   ]);
 });
 
-describe('a machine that slept while its clock stood still', () => {
-  it('holds no lease any more: its reads are sent to whoever leads by now', () => {
+describe('a node that sleeps while its clock is stopped', () => {
+  it('loses its lease and asks clients to retry their reads', () => {
     const state = leading();
     deliver(state, 'b', accepted(1, 1), nowMs + 1);
     expect(answersAlone(state, nowMs + 2)).toBe(true);
@@ -212,7 +212,7 @@ describe('a machine that slept while its clock stood still', () => {
     ]);
   });
 
-  it('helps nobody within a minimum election timeout: it may have promised that to a leader just before', () => {
+  it('neither votes nor starts an election for a minimum election timeout', () => {
     const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] }, leases);
     deliver(state, 'b', heartbeat);
     step(state, { type: 'clockJumped', now: nowMs, byMs: 60_000 });
@@ -224,7 +224,7 @@ describe('a machine that slept while its clock stood still', () => {
   });
 });
 
-describe('a lease is waited out', () => {
+describe('waiting out a lease', () => {
   const voter = (options: object = leases): RaftState => {
     const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
     const values = { hardState: { currentTerm: 1, votedFor: null } };
@@ -232,7 +232,7 @@ describe('a lease is waited out', () => {
     return state;
   };
 
-  it('by restarted voters: they help nobody within a minimum election timeout of their start', () => {
+  it('a restarted voter rejects candidates for a minimum election timeout', () => {
     const state = voter();
     expect(sent(deliver(state, 'b', vote(5), nowMs + 149))).toEqual([]);
     expect(state.currentTerm).toBe(1);
@@ -244,7 +244,7 @@ describe('a lease is waited out', () => {
     expect(state.votedFor).toBe('b');
   });
 
-  it("at the old leader's speed after unsafe recovery", () => {
+  it("a server waits at the old leader's speed after unsafe recovery", () => {
     const values = { leaderSpeed: { epoch: 1, factor: 1 / 20, version: 1 } };
     const state = server({ voters: ['a'] }, leases);
     step(state, { type: 'start', now: nowMs, disk: salvage({ ...emptyDisk, values }, 'a').image });
@@ -254,19 +254,19 @@ describe('a lease is waited out', () => {
     expect(state.role.name).toBe('candidate');
   });
 
-  it('by nobody where there are no leases', () => {
+  it('a restarted voter votes immediately when lease reads are off', () => {
     const state = voter({});
     deliver(state, 'b', vote(5), nowMs + 1);
     expect(state.votedFor).toBe('b');
   });
 
-  it('not when its holder has given it up by asking for the election', () => {
+  it('a restarted voter votes immediately in a leadership transfer', () => {
     const state = voter();
     deliver(state, 'b', vote(5, true), nowMs + 1);
     expect(state.votedFor).toBe('b');
   });
 
-  it('after a sleep, from then on, and its own election waits too', () => {
+  it('a voter restarts its wait and its election timer after a sleep', () => {
     const byMs = 60_000;
     const state = voter();
     deliver(state, 'b', heartbeat, nowMs + 100);

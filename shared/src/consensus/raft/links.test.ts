@@ -3,11 +3,11 @@ import { type Flight, TestCluster } from './testing/index.js';
 
 const numberOf = (node: string): number => Number(node.slice(1));
 
-describe('elections where not everybody hears everybody', () => {
+describe('elections with partial connectivity', () => {
   it.each<[string, (flight: Flight) => boolean]>([
     ['a chain', ({ from, to }) => Math.abs(numberOf(from) - numberOf(to)) === 1],
     ['a hub', ({ from, to }) => from === 's3' || to === 's3'],
-  ])('%s of five finds a leader and keeps it', (_what, reaches) => {
+  ])('%s of five nodes elects a stable leader', (_what, reaches) => {
     const cluster = new TestCluster(5);
     cluster.pass(3_000, reaches);
     const leader = cluster.leader() ?? '';
@@ -18,7 +18,7 @@ describe('elections where not everybody hears everybody', () => {
     expect(cluster.state(leader)).toMatchObject({ role: { name: 'leader' }, currentTerm });
   });
 
-  it('a leader whose links become a chain goes on while a majority hears it', () => {
+  it('a leader keeps its role in a chain topology while it can reach a majority', () => {
     const cluster = new TestCluster(5);
     cluster.elect('s2');
     const { currentTerm } = cluster.state('s2');
@@ -26,7 +26,7 @@ describe('elections where not everybody hears everybody', () => {
     expect(cluster.state('s2')).toMatchObject({ role: { name: 'leader' }, currentTerm });
   });
 
-  it('a follower that restarts again and again interrupts nobody', () => {
+  it('a follower that restarts repeatedly does not disrupt the leader', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const { currentTerm } = cluster.state('s1');

@@ -9,8 +9,8 @@ function logOf(terms: readonly number[]): logs.Log {
   return log;
 }
 
-describe('the log', () => {
-  it('knows where each run of equal terms begins and ends', () => {
+describe('the Raft log', () => {
+  it('finds the first and last index of each term', () => {
     const rises = fc.array(fc.nat(2), { maxLength: 30 });
     fc.assert(
       fc.property(rises, fc.nat(10), (given, compacted) => {
@@ -31,22 +31,22 @@ describe('the log', () => {
     );
   });
 
-  it('has no entry of a term before the first one of it', () => {
+  it('finds the last index of a term only up to the given limit', () => {
     const log = logOf([1, 2, 2, 3]);
     expect([1, 2, 3, 4].map((limit) => logs.lastIndexOfTerm(log, 2, limit))).toEqual([null, 2, 3, 3]);
   });
 
-  it('counts a configuration for the largest that there is', () => {
+  it('estimates entry sizes, using the maximum size for configurations', () => {
     const configuration = { voters: ['a'], incoming: null, learners: [] };
     expect(logs.entryBytes(command(1, 'x'.repeat(60)))).toBe(100);
     expect(logs.entryBytes({ term: 1, kind: 'configuration', configuration })).toBe(2_048);
     expect(logs.entryBytes({ term: 1, kind: 'noop' })).toBe(40);
   });
 
-  it('refuses terms that fall', () => {
+  it('throws when an entry has a lower term than the previous one', () => {
     const log = logOf([3]);
-    expect(() => logs.append(log, command(2))).toThrow('terms never fall along a log');
+    expect(() => logs.append(log, command(2))).toThrow('terms in a log never decrease');
     logs.compactTo(log, 1, { term: 3 });
-    expect(() => logs.append(log, command(2))).toThrow('terms never fall along a log');
+    expect(() => logs.append(log, command(2))).toThrow('terms in a log never decrease');
   });
 });

@@ -14,12 +14,12 @@ export {
   truncateFrom,
 } from '../log/index.js';
 
-/** An entry of the log. Raft never looks inside a command. */
+/** A Raft log entry. Commands are opaque to Raft. */
 export type LogEntry =
   | { readonly term: Reign; readonly kind: 'command'; readonly command: Uint8Array }
-  /** A new leader appends one, so that an entry of its own term can be committed (section 8). */
+  /** A no-op, which a new leader appends in order to commit an entry of its own term (section 8). */
   | { readonly term: Reign; readonly kind: 'noop' }
-  /** In force as soon as it is in a log (section 6). */
+  /** A configuration, which takes effect as soon as it is appended (section 6). */
   | { readonly term: Reign; readonly kind: 'configuration'; readonly configuration: Configuration };
 
 export type Log = LogOf<{ readonly term: Reign }, LogEntry>;
@@ -28,22 +28,22 @@ export function lastTerm(log: Log): Reign {
   return lastPosition(log).term;
 }
 
-/** The term at `index`, or null where the log knows none: before its offset or after its end. */
+/** Returns the term at `index`, or null if `index` is before the log's offset or beyond its end. */
 export function termAt(log: Log, index: Index): Reign | null {
   return positionAt(log, index)?.term ?? null;
 }
 
 export function append(log: Log, entry: LogEntry): Index {
-  assert(entry.term >= lastTerm(log), 'terms never fall along a log');
+  assert(entry.term >= lastTerm(log), 'terms in a log never decrease');
   return appendEntry(log, entry, entry.term, entryBytes(entry));
 }
 
-/** The first index, after `offset`, of the run of equal terms that `index` lies in. */
+/** Returns the first uncompacted index that has the same term as the entry at `index`. */
 export function firstIndexOfTermAt(log: Log, index: Index): Index {
   return log.runs.findLast(([first]) => first <= index)?.[0] ?? index;
 }
 
-/** The last index, up to `limit`, whose entry is of `term`; null when there is none. */
+/** Returns the last index up to `limit` whose entry has `term`, or null if there is none. */
 export function lastIndexOfTerm(log: Log, term: Reign, limit: Index): Index | null {
   const at = log.runs.findLastIndex(([first, held]) => held === term && first <= limit);
   if (at < 0) return null;
@@ -51,16 +51,19 @@ export function lastIndexOfTerm(log: Log, term: Reign, limit: Index): Index | nu
   return Math.min(next - 1, limit);
 }
 
-/** The up-to-date rule of 5.4.1: the later last term wins, then the longer log. */
+/**
+ * Returns whether the other log is at least as up to date as `log` (section 5.4.1). The later last term wins,
+ * and then the longer log.
+ */
 export function isUpToDate(log: Log, otherLastTerm: Reign, otherLastIndex: Index): boolean {
   const ownTerm = lastTerm(log);
   return otherLastTerm > ownTerm || (otherLastTerm === ownTerm && otherLastIndex >= lastIndex(log));
 }
 
-/** Three lists of nine ids, each of up to 64 characters. */
+/** Upper bound on the size of a configuration entry: three lists of nine ids of up to 64 characters. */
 const configurationBytesMax = 2_048;
 
-/** A close upper bound of an entry's size in a message: its bytes, and what names the fields takes. */
+/** Returns a close upper bound on an entry's encoded size in bytes, including field names. */
 export function entryBytes(entry: LogEntry): number {
   const fieldsBytes = 40;
   if (entry.kind === 'command') return fieldsBytes + entry.command.length;

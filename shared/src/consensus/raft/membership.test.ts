@@ -25,7 +25,7 @@ import {
 } from './testing/index.js';
 
 describe('changing the voters (section 6, dissertation 4.3)', () => {
-  it('newcomers learn first, and vote after C_old,new and C_new', () => {
+  it('adds new servers as learners, then appends C_old,new and C_new', () => {
     const cluster = new TestCluster(5, {}, 1, 3);
     cluster.elect('s1');
     cluster.propose('s1', 'x');
@@ -42,7 +42,7 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
     for (const id of cluster.ids) expect(configurations(cluster, id)).toEqual(passed);
   });
 
-  it('what is so already is answered at once, and changes nothing', () => {
+  it('responds immediately to a request for the current voters, without changing the log', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const request = cluster.reconfigure('s1', 's3', 's2', 's1');
@@ -50,7 +50,7 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
     expect(configurations(cluster, 's1')).toEqual([]);
   });
 
-  it('a follower passes the request on to the leader', () => {
+  it('a follower forwards a reconfiguration request to the leader', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const request = cluster.reconfigure('s2', 's1', 's2');
@@ -58,7 +58,7 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
     expect(cluster.answers).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
   });
 
-  it('one at a time: another is refused, and the same is answered together with the first', () => {
+  it('refuses a different concurrent change, and completes a duplicate request with the first', () => {
     const cluster = new TestCluster(4, {}, 1, 3);
     cluster.elect('s1');
     const first = cluster.reconfigure('s1', 's1', 's2', 's4');
@@ -75,7 +75,7 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
     }
   });
 
-  it('no configuration change before an entry of the leader’s own term is committed', () => {
+  it('appends no configuration until the leader has committed an entry of its own term', () => {
     const state = lead(server({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }));
     deliver(state, 'b', accepted(1, state.currentTerm));
     deliver(state, 'z', reconfigure(7, 'a', 'b'));
@@ -84,14 +84,15 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
     expect(state.configuration).toEqual(joint(['a', 'b', 'c'], ['a', 'b']));
   });
 
-  it('each step is told, and who is part of it', () => {
+  it('records each step of a reconfiguration and its participants in the trace', () => {
     const state = lead(server({ voters: ['a', 'b'] }));
     deliver(state, 'b', accepted(1, 1));
     const steps = [
       deliver(state, 'z', reconfigure(7, 'a', 'c')),
       persisted(state, state.durability.lastWrite),
       deliver(state, 'b', accepted(2, 1)),
-      // The round goes over all that the log had when it began: one entry of two is not enough.
+      // A catch-up round covers the whole log as it was when the round began, so one of two entries is not
+      // enough.
       deliver(state, 'c', accepted(1, 1)),
       deliver(state, 'c', accepted(2, 1), nowMs + 150),
       persisted(state, state.durability.lastWrite),
@@ -118,7 +119,7 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
     expect(deliver(state, 'b', accepted(3, 1))).toEqual([]);
   });
 
-  it('a leader that leads no more tells who asked to ask again', () => {
+  it('a leader that steps down asks the requester to retry', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const request = cluster.reconfigure('s1', 's1', 's2');
@@ -127,10 +128,10 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
   });
 });
 
-describe('while two configurations overlap', () => {
+describe('joint consensus', () => {
   const passed = joint(['a', 'b', 'c'], ['a', 'd', 'e']);
 
-  it('a candidate needs the votes of a majority of the old and of one of the new', () => {
+  it('a candidate needs majorities of both the old and the new voters', () => {
     const candidate = (): RaftState => {
       const state = holding(passed, { preVote: false });
       timeout(state, 'election');
@@ -149,7 +150,7 @@ describe('while two configurations overlap', () => {
     expect(fresh.role.name).toBe('leader');
   });
 
-  it('an entry is committed when a majority of each holds it', () => {
+  it('commits an entry only when majorities of both the old and the new voters have it', () => {
     const state = holding(passed, { preVote: false });
     timeout(state, 'election');
     persisted(state, state.durability.lastWrite);
@@ -161,7 +162,7 @@ describe('while two configurations overlap', () => {
     expect(state.commitIndex).toBe(2);
   });
 
-  it('a read is confirmed when a majority of each has echoed its round', () => {
+  it('confirms reads with a majority of the new voters once C_new is appended', () => {
     const state = holding(passed, { preVote: false });
     timeout(state, 'election');
     persisted(state, state.durability.lastWrite);
@@ -176,7 +177,7 @@ describe('while two configurations overlap', () => {
     expect(deliver(state, 'd', accepted(2, 2, 1)).some(({ type }) => type === 'query')).toBe(true);
   });
 
-  it('a leader that only one of the two sides answers steps down', () => {
+  it('a leader steps down if only the old voters respond', () => {
     const cluster = new TestCluster(5, {}, 1, 3);
     cluster.elect('s1');
     cluster.reconfigure('s1', 's1', 's4', 's5');
@@ -188,7 +189,7 @@ describe('while two configurations overlap', () => {
     expect(cluster.state('s1').configuration).toEqual(joint(['s1', 's2', 's3'], ['s1', 's4', 's5']));
   });
 
-  it('whoever leads next finishes the change that it finds', () => {
+  it('a new leader completes an unfinished reconfiguration', () => {
     const cluster = new TestCluster(5, {}, 1, 3);
     cluster.elect('s1');
     cluster.reconfigure('s1', 's2', 's4', 's5');
@@ -202,14 +203,14 @@ describe('while two configurations overlap', () => {
   });
 });
 
-describe('a change of voters goes on', () => {
-  /** s1 leads; C_old,new is in the logs of all these. */
+describe('an interrupted reconfiguration', () => {
+  /** Runs the cluster until C_old,new is in the logs of all the given servers. */
   const overlapping = (cluster: TestCluster, links: SlowLinks, ...ids: readonly string[]): void => {
     const isJoint = () => ids.every((id) => cluster.state(id).configuration.incoming !== null);
     expect(links.pass(1_000, isJoint)).toBe(true);
   };
 
-  it('under a newcomer that leadership moves to while two configurations overlap', () => {
+  it('completes after leadership is transferred to a new server during joint consensus', () => {
     const cluster = new TestCluster(4, {}, 1, 3);
     cluster.elect('s1');
     const links = new SlowLinks(cluster, 5);
@@ -221,7 +222,7 @@ describe('a change of voters goes on', () => {
     expect(cluster.state('s4').configuration).toEqual(stable('s2', 's3', 's4'));
   });
 
-  it('when all servers have crashed while two configurations overlapped', () => {
+  it('completes after all servers crash and restart during joint consensus', () => {
     const cluster = new TestCluster(5, {}, 1, 3);
     cluster.elect('s1');
     const links = new SlowLinks(cluster, 5);
@@ -233,7 +234,7 @@ describe('a change of voters goes on', () => {
     expect(cluster.state(cluster.leader() ?? '').configuration).toEqual(stable('s1', 's4', 's5'));
   });
 
-  it('when a newcomer restarts while it learns', () => {
+  it('completes after a learner restarts while catching up', () => {
     const cluster = new TestCluster(4, { entriesPerMessageMax: 4 }, 1, 3);
     cluster.elect('s1');
     for (let i = 0; i < 30; i++) cluster.propose('s1', `${i}`);
@@ -250,7 +251,7 @@ describe('a change of voters goes on', () => {
     expect(cluster.commands('s4')).toHaveLength(30);
   });
 
-  it('under writes, when every voter is exchanged: all have the same, and nothing that was answered is lost', () => {
+  it('replaces every voter under load without losing an acknowledged write', () => {
     const cluster = new TestCluster(6, {}, 1, 3);
     cluster.elect('s1');
     const links = new SlowLinks(cluster, 4);
@@ -270,8 +271,8 @@ describe('a change of voters goes on', () => {
   });
 });
 
-describe('clients of a cluster whose voters have changed (dissertation 6.1)', () => {
-  it('are told who serves now when they know an older configuration, and by those who only pass requests on', () => {
+describe('clients after a reconfiguration (dissertation 6.1)', () => {
+  it('a follower sends the current servers only to a client with an outdated configuration', () => {
     const state = holding(stable('a', 'd'));
     const requests = [{ request: 1, mode: 'write' as const, body: new Uint8Array() }];
     const about = { client: 'z', hops: 0, configuration: { term: 0, index: 0 } };

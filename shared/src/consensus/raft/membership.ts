@@ -20,10 +20,12 @@ import type { Step } from './step.js';
 import { handOver } from './transfer.js';
 
 /**
- * Section 6, dissertation 4.3: makes `target` the voters. Newcomers become learners first, and vote once they have caught up;
- * then C_old,new and, once that is committed, C_new. Asked again for the same, it is the same change that answers. `known` is
- * the newest configuration that the asker had heard of: a change begins only on top of the one in force, or a request that
- * comes late, or twice, would undo what was agreed on since.
+ * Starts changing the voters to `target` by joint consensus (section 6, dissertation 4.3). New servers first
+ * catch up as learners. The leader then appends C_old,new and, once that is committed, C_new. A repeated
+ * request joins the change in progress.
+ *
+ * `known` is the latest configuration that the requester has seen. If it is outdated, the requester must
+ * retry, so that a delayed or duplicate request cannot undo a later change.
  */
 export function onReconfigure(
   step: Step,
@@ -51,14 +53,18 @@ export function onReconfigure(
   advanceChange(step, leader);
 }
 
-/** Who asks for the voters as they are wants no change any more: until two configurations overlap, it can be called off. */
+/**
+ * Returns whether a request cancels the change in progress, which it does by asking for the current voters
+ * before the joint configuration is appended.
+ */
 function canCallOff({ voters, incoming }: Configuration, target: readonly NodeId[]): boolean {
   return incoming === null && areSameNodes(voters, target);
 }
 
 /**
- * Takes the next step of a change, if there is one. None before an entry of the leader's own term is committed: only then
- * does it know which configuration is. One at a time: none before the last one's entry is committed.
+ * Performs the next step of a reconfiguration, if any. It waits until the previous configuration entry is
+ * committed, and until the leader has committed an entry of its own term and so knows which configuration is
+ * committed.
  */
 export function advanceChange(step: Step, leader: LeaderRole): void {
   const { state } = step;
@@ -68,7 +74,7 @@ export function advanceChange(step: Step, leader: LeaderRole): void {
   dismissLeaving(step, leader);
   if (configuration.incoming !== null) return leaveJoint(step, leader, configuration.incoming);
   finishIfReached(step, leader);
-  // A leader without a vote leads no longer than it must, whatever else is wanted of it.
+  // A leader that is no longer a voter hands over before it handles any further change.
   if (!isVoter(configuration, self)) handOver(step, leader);
   else if (leader.change !== null) pursue(step, leader, leader.change);
 }
@@ -81,7 +87,7 @@ function finishIfReached(step: Step, leader: LeaderRole): void {
   answerControl(step, change.askers, 'done');
 }
 
-/** A committed C_old,new is followed by C_new, also under a leader that did not begin the change. */
+/** Appends C_new after C_old,new is committed, even if an earlier leader began the change. */
 function leaveJoint(step: Step, leader: LeaderRole, voters: readonly NodeId[]): void {
   note(step, 'configuration-entered', { voters: voters.join(' ') });
   enter(step, leader, { voters, incoming: null, learners: [] });
@@ -96,7 +102,7 @@ function pursue(step: Step, leader: LeaderRole, change: Change): void {
     note(step, 'learners-added', { learners: newcomers.join(' ') });
     return enter(step, leader, { voters, incoming: null, learners: newcomers });
   }
-  // Only learners of an earlier attempt are left to go.
+  // The voters already match, so only the learners of an earlier attempt remain to be removed.
   if (areSameNodes(voters, target)) return leaveJoint(step, leader, voters);
   change.newcomers ??= newcomers.map((node) => beginCatchUp(step, node));
   if (missingFor(step, leader, change).length > 0) return;
@@ -105,13 +111,13 @@ function pursue(step: Step, leader: LeaderRole, change: Change): void {
 }
 
 /**
- * The servers that a change still waits for. C_old,new commits nothing without a majority of C_new, and nobody can take it back: so every
- * newcomer must have caught up and answer still, and a majority of C_new must answer. The leader waits for them rather than
- * refuse at once, for a tab that is being reloaded is back within seconds.
+ * Returns the servers that a reconfiguration is still waiting for. C_old,new cannot be undone and needs a
+ * majority of C_new, so every new server must be caught up and responsive, and so must a majority of C_new.
+ * The leader waits instead of refusing, because a reloading tab returns within seconds.
  */
 function missingFor(step: Step, leader: LeaderRole, { target, newcomers }: Change): readonly NodeId[] {
   const { self } = step.state;
-  // A new leader counts everybody as heard for a while; only those that have acknowledged something have answered it.
+  // A new leader initially treats all followers as active, so also require an actual acknowledgement.
   const answers = (node: NodeId): boolean =>
     node === self || ((leader.progress[node]?.matchIndex ?? 0) > 0 && isHeard(step, leader, node));
   const learning = (newcomers ?? []).filter(({ node, isCaughtUp }) => !isCaughtUp || !answers(node));
@@ -120,8 +126,9 @@ function missingFor(step: Step, leader: LeaderRole, { target, newcomers }: Chang
 }
 
 /**
- * In force at once. The servers that it leaves out are sent the log until it is committed, so that they learn of their
- * removal. A read that waits for echoes may have enough of them now: a leader that votes alone will get no more.
+ * Appends a configuration, which takes effect immediately. Removed servers keep receiving the log until it
+ * commits, so that they learn of their removal. Pending reads are rechecked, because they may already have a
+ * quorum in the new configuration.
  */
 function enter(step: Step, leader: LeaderRole, configuration: Configuration): void {
   const { currentTerm: term } = step.state;
@@ -132,7 +139,10 @@ function enter(step: Step, leader: LeaderRole, configuration: Configuration): vo
   confirmRound(step, leader);
 }
 
-/** Removed servers are told once that the configuration without them is committed, which keeps them from elections. */
+/**
+ * Sends removed servers one last heartbeat to show that their removal is committed, which stops them from
+ * starting elections.
+ */
 function dismissLeaving(step: Step, leader: LeaderRole): void {
   const { configuration, self } = step.state;
   const members = othersOf(configuration, self);
@@ -146,7 +156,10 @@ function beginCatchUp({ state, now }: Step, node: NodeId): CatchUp {
   return { node, round: 1, roundStartedAt: now, roundEnd: logs.lastIndex(state.log), isCaughtUp: false };
 }
 
-/** A round that takes less than an election timeout leaves so little that the newcomer will not hold anybody up (4.2.1). */
+/**
+ * Advances a learner's catch-up after it acknowledges entries. It has caught up once it completes a round
+ * within an election timeout (dissertation 4.2.1).
+ */
 export function onCatchUp(step: Step, leader: LeaderRole, node: NodeId): void {
   const { state, now } = step;
   const { change } = leader;
@@ -165,7 +178,9 @@ export function onCatchUp(step: Step, leader: LeaderRole, node: NodeId): void {
   } else giveUpLate(step, leader, change, [node]);
 }
 
-/** With each heartbeat: takes steps that had to wait for something else, and gives up a change that waits for too long. */
+/**
+ * Advances the current reconfiguration on each heartbeat, and aborts it if its catch-up deadline has passed.
+ */
 export function tendChange(step: Step, leader: LeaderRole): void {
   const { change } = leader;
   const { voters, incoming } = step.state.configuration;
@@ -182,7 +197,10 @@ function giveUpLate(step: Step, leader: LeaderRole, change: Change, missing: rea
   giveUpChange(step, leader, change, []);
 }
 
-/** The voters stay as they are, and the learners go: a change that waits for a dead machine would hold up every later one. */
+/**
+ * Aborts a reconfiguration: keeps the current voters and removes the learners. Otherwise a dead server would
+ * block all later changes.
+ */
 function giveUpChange(
   step: Step,
   leader: LeaderRole,

@@ -83,9 +83,9 @@ const messages: readonly RaftMessage[] = [
   { type: 'clusterServers', configuration: { term: 1, index: 7 }, servers: ['a', 'b', 'c'] },
 ];
 
-describe('messages', () => {
+describe('Raft messages', () => {
   it.each(messages.map((message) => [message.type, message] as const))(
-    '%s passes the wire unchanged',
+    '%s is unchanged by encoding and parsing',
     (_type, message) => {
       expect(parseMessage(decodeValue(encodeValue(message)))).toEqual(message);
     },
@@ -93,30 +93,30 @@ describe('messages', () => {
 
   it.each([
     ['nothing', null],
-    ['a type it does not know', { type: 'appendLog', term: 1 }],
-    ['a name of every object', { type: 'constructor' }],
-    ['a field missing', { type: 'requestVote', term: 1, lastLogIndex: 1 }],
-    ['a voter named twice', { ...messages[12], action: { kind: 'reconfigure', voters: ['a', 'a'] } }],
+    ['an unknown type', { type: 'appendLog', term: 1 }],
+    ['an inherited property name as the type', { type: 'constructor' }],
+    ['a missing field', { type: 'requestVote', term: 1, lastLogIndex: 1 }],
+    ['a duplicate voter', { ...messages[12], action: { kind: 'reconfigure', voters: ['a', 'a'] } }],
     ['no voters', { ...messages[12], action: { kind: 'reconfigure', voters: [] } }],
-    ['a field too many', { ...messages[2], candidateId: 'b' }],
+    ['an extra field', { ...messages[2], candidateId: 'b' }],
     ['an entry from a future term', { ...messages[4], entries: [command(3)] }],
     ['a snapshot from a future term', { ...messages[7], lastIncludedTerm: 3 }],
     ['a negative term', { ...messages[2], term: -1 }],
     ['a fraction', { ...messages[2], term: 1.5 }],
     ['a match index on a rejection', { ...messages[6], matchIndex: 3 }],
-    ['an entry of another kind', { ...messages[4], entries: [{ term: 1, kind: 'strange' }] }],
+    ['an unknown kind of entry', { ...messages[4], entries: [{ term: 1, kind: 'strange' }] }],
     ['too many entries', { ...messages[4], entries: Array.from({ length: 4_097 }, () => command(1)) }],
     [
-      'a command too large',
+      'an oversized command',
       { ...messages[4], entries: [{ term: 1, kind: 'command', command: new Uint8Array(300_000) }] },
     ],
-    ['no requests at all', { ...messages[9], requests: [] }],
+    ['an empty request list', { ...messages[9], requests: [] }],
     ['too many hops', { ...messages[9], hops: 3 }],
-  ])('%s is refused with the reason', (_what, body) => {
+  ])('rejects %s with a MessageError', (_what, body) => {
     expect(() => parseMessage(body)).toThrow(expect.objectContaining({ name: 'MessageError' }));
   });
 
-  it('are described under the paper’s names', () => {
+  it('describes messages with the names from the paper', () => {
     expect(messages.map((message) => describeMessage(message).kind)).toEqual([
       'RequestPreVote',
       'RequestPreVoteResponse',
@@ -156,13 +156,13 @@ describe('messages', () => {
     ]);
   });
 
-  it('carry no statements that would have to be signed', () => {
+  it('contains no signed statements', () => {
     expect(raft.signed).toBeUndefined();
   });
 });
 
-describe('options', () => {
-  it('fills in defaults, for nothing given and for a part', () => {
+describe('Raft options', () => {
+  it('fills in defaults for omitted options', () => {
     expect(parseOptions(undefined)).toEqual(defaultOptions);
     expect(parseOptions({ heartbeatMs: 20 })).toEqual({ ...defaultOptions, heartbeatMs: 20 });
   });
@@ -177,7 +177,7 @@ describe('options', () => {
     [{ retryMinMs: 3_000 }, /retryMinMs must not be above retryMaxMs/],
     [{ preVote: 1 }, /preVote must be true or false/],
     [[], /Options must be an object/],
-  ])('%j is refused, and it says what to do', (given, message) => {
+  ])('rejects %j with an explanatory error', (given, message) => {
     expect(() => parseOptions(given)).toThrow(message);
     expect(() => parseOptions(given)).toThrow(expect.objectContaining({ name: 'OptionsError' }));
   });

@@ -12,23 +12,35 @@ import { type Speed, speedSchema } from '../log/index.js';
 import type { ConfigurationAt } from './configuration.js';
 import type { LogEntry } from './log.js';
 
-/** The sender's name comes with every message, authenticated by the host: candidateId and leaderId need no field. */
+/**
+ * The messages omit the paper's `candidateId` and `leaderId`, because the runtime supplies the authenticated
+ * sender.
+ */
 
-/** "Could I win an election in term + 1?" Changes nothing at the receiver (dissertation 9.6). */
+/**
+ * Asks whether the sender could win an election in `term + 1`. It changes no state at the receiver
+ * (dissertation 9.6).
+ */
 export type RequestPreVote = {
   readonly type: 'requestPreVote';
   readonly term: Reign;
   readonly lastLogIndex: Index;
   readonly lastLogTerm: Reign;
 };
-/** `requestTerm` is the asker's term, which tells late answers from new ones; `term` is the answerer's. */
+/**
+ * The response to a PreVote request. `term` is the responder's term. `requestTerm` echoes the request's term,
+ * so that stale responses can be ignored.
+ */
 export type RequestPreVoteResponse = {
   readonly type: 'requestPreVoteResponse';
   readonly term: Reign;
   readonly requestTerm: Reign;
   readonly voteGranted: boolean;
 };
-/** `leadershipTransfer`: the leader itself asked for this election, so having heard it is no reason to refuse (4.2.3). */
+/**
+ * The RequestVote RPC. `leadershipTransfer` means that the leader asked for this election, so voters do not
+ * reject it for having an active leader (dissertation 4.2.3).
+ */
 export type RequestVote = {
   readonly type: 'requestVote';
   readonly term: Reign;
@@ -41,9 +53,12 @@ export type RequestVoteResponse = {
   readonly term: Reign;
   readonly voteGranted: boolean;
 };
-/** The leader wants its receiver to lead, and to start an election at once (dissertation 3.10). */
+/** Instructs the target of a leadership transfer to start an election immediately (dissertation 3.10). */
 export type TimeoutNow = { readonly type: 'timeoutNow'; readonly term: Reign };
-/** `round` counts the leader's ReadIndex rounds; its echo proves that the sender still led when the round began. */
+/**
+ * The AppendEntries RPC. `round` numbers the leader's heartbeat rounds for ReadIndex. Followers echo it to
+ * confirm that the sender was still leader when the round began.
+ */
 export type AppendEntries = {
   readonly type: 'appendEntries';
   readonly term: Reign;
@@ -59,7 +74,7 @@ export type AppendEntriesAccepted = {
   readonly type: 'appendEntriesResponse';
   readonly success: true;
   readonly term: Reign;
-  /** The follower holds the leader's log up to here, durably. */
+  /** The highest index up to which the follower's durable log matches the leader's. */
   readonly matchIndex: Index;
   readonly round: number;
 };
@@ -67,21 +82,27 @@ export type AppendEntriesRejected = {
   readonly type: 'appendEntriesResponse';
   readonly success: false;
   readonly term: Reign;
-  /** Of the message it answers. */
+  /** The `prevLogIndex` of the rejected request. */
   readonly prevLogIndex: Index;
-  /** The term at prevLogIndex, null where the log ends before, and where the leader should look next. */
+  /**
+   * The follower's term at `prevLogIndex`, or null if its log is shorter. `conflictIndex` is where the leader
+   * should retry.
+   */
   readonly conflictTerm: Reign | null;
   readonly conflictIndex: Index;
   readonly round: number;
 };
 export type AppendEntriesResponse = AppendEntriesAccepted | AppendEntriesRejected;
-/** The host moves the snapshot itself; this arrives when all of it is there. */
+/**
+ * The InstallSnapshot RPC. The runtime transfers the snapshot's data, and delivers this message once all of
+ * it has arrived.
+ */
 export type InstallSnapshot = {
   readonly type: 'installSnapshot';
   readonly term: Reign;
   readonly lastIncludedIndex: Index;
   readonly lastIncludedTerm: Reign;
-  /** In force at lastIncludedIndex. */
+  /** The configuration in effect at `lastIncludedIndex`. */
   readonly configuration: ConfigurationAt;
 };
 export type InstallSnapshotResponse = {
@@ -90,7 +111,7 @@ export type InstallSnapshotResponse = {
   readonly matchIndex: Index;
 };
 
-/** The messages between servers; all but the pre-vote fall under the rules for terms. */
+/** A message between Raft servers. The term rules of section 5.1 apply to all of them except PreVote. */
 export type ServerMessage =
   | RequestPreVote
   | RequestPreVoteResponse
@@ -128,7 +149,7 @@ const futureTerm = 'an entry has a higher term than its leader';
 
 const lastLog = { term: whole, lastLogIndex: whole, lastLogTerm: whole };
 
-/** Checks a decoded frame's body. Throws `MessageError` with the reason when it is no message of Raft's. */
+/** Validates a decoded frame body as a Raft message. Throws `MessageError` if it is invalid. */
 export const parseMessage = messageParser<RaftMessage>('Raft', {
   ...clientSchemas,
   requestPreVote: v.strictObject({ type: v.literal('requestPreVote'), ...lastLog }),

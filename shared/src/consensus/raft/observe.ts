@@ -7,7 +7,7 @@ export function standing({ role, currentTerm, leader }: RaftState): Standing {
   return { role: role.name, reign: currentTerm, leader };
 }
 
-/** A server as the screen shows it. */
+/** Summarises a Raft server's state for display. */
 export function observe(state: RaftState): Observation {
   const { role, log, configuration } = state;
   return {

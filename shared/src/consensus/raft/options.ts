@@ -1,46 +1,75 @@
 import { OptionsError, parseNamed } from '../../core/index.js';
 import { type ClientOptions, checkClientOptions, clientOptions } from '../client/index.js';
 
-/** Times are in ms of the lab's clock. A field's name is its unit's. */
+/** Raft's options. Durations are in milliseconds of cluster time. */
 export type RaftOptions = ClientOptions & {
-  /** Election timeouts are drawn from [min, max]; equal values turn the randomisation off (section 5.2). */
+  /**
+   * Lower bound of the randomised election timeout (section 5.2). Equal bounds turn the randomisation off.
+   */
   readonly electionTimeoutMinMs: number;
   readonly electionTimeoutMaxMs: number;
   readonly heartbeatMs: number;
-  /** Ask whether an election could be won before raising the term (dissertation 9.6). */
+  /**
+   * Enables PreVote: a node checks that it could win an election before increasing its term (dissertation
+   * 9.6).
+   */
   readonly preVote: boolean;
-  /** A leader that no quorum answers steps down (6.2), and a server that hears a leader helps no candidate (4.2.3). */
+  /**
+   * Makes a leader step down when no quorum responds (dissertation 6.2), and makes followers of an active
+   * leader reject candidates (4.2.3).
+   */
   readonly checkQuorum: boolean;
-  /** Answer reads while a quorum has promised to help no other leader (6.4.1); needs checkQuorum. */
+  /**
+   * Lets the leader serve reads locally while it holds a lease (dissertation 6.4.1). Requires `checkQuorum`.
+   */
   readonly leaseReads: boolean;
-  /** By how much the rates of two nodes' clocks may differ; beyond it a lease may give a stale read. */
+  /**
+   * Maximum assumed difference between two nodes' clock rates, in per cent. Greater drift can cause stale
+   * lease reads.
+   */
   readonly clockDriftPercent: number;
-  /** How long a leader waits for entries to carry its commit index before it sends it alone; 0 waits not at all. */
+  /**
+   * How long a leader waits for new entries to carry its commit index before sending it separately. 0 sends
+   * it immediately.
+   */
   readonly commitNoticeMs: number;
   readonly entriesPerMessageMax: number;
   readonly bytesPerMessageMax: number;
-  /** AppendEntries with entries that may be unanswered by one follower; more entries wait and go together. */
+  /**
+   * Maximum number of unacknowledged non-empty AppendEntries per follower. Further entries wait and are
+   * batched.
+   */
   readonly inflightMessagesMax: number;
-  /** Their bytes, all together, before more waits for an answer. */
+  /** Maximum number of unacknowledged bytes per follower before the leader stops sending entries. */
   readonly inflightBytesMax: number;
   readonly snapshotEveryEntries: number;
-  /** Entries kept behind a snapshot, so that a follower a little behind needs no snapshot. */
+  /**
+   * Number of entries retained after a snapshot, so that a slightly lagging follower does not need the
+   * snapshot.
+   */
   readonly snapshotTrailingEntries: number;
-  /** How long a follower that has received a snapshot may take to install it before the leader probes it anew. */
+  /** How long a follower may take to install a received snapshot before the leader probes it again. */
   readonly snapshotInstallTimeoutMs: number;
-  /** Requests a leader holds unanswered; beyond, `busy`. */
+  /** Maximum number of pending requests at the leader. Further requests get a `busy` response. */
   readonly pendingRequestsMax: number;
-  /** Entries, and their bytes, that a leader's log may hold without their being committed; beyond, `busy`. */
+  /**
+   * Maximum number of uncommitted entries in the leader's log. Writes beyond this or the byte limit get a
+   * `busy` response.
+   */
   readonly uncommittedEntriesMax: number;
   readonly uncommittedBytesMax: number;
-  /** How many rounds, and how long altogether, newcomers may take to catch up before they vote (4.2.1). */
+  /**
+   * Maximum number of rounds that a new server may take to catch up before it becomes a voter (dissertation
+   * 4.2.1).
+   */
   readonly catchUpRoundsMax: number;
   readonly catchUpTimeoutMs: number;
 };
 
-/** Each option's default and range. */
+/** The default value and valid range of each Raft option. */
 export const ranges = {
-  // A vote waits for two disks, which may take fifty milliseconds each: candidates that gave up sooner would never have one.
+  // A vote takes two disk writes of up to 50 ms each, so a shorter timeout could prevent any election from
+  // finishing.
   electionTimeoutMinMs: { byDefault: 150, min: 100, max: 60_000 },
   electionTimeoutMaxMs: { byDefault: 300, min: 10, max: 60_000 },
   heartbeatMs: { byDefault: 50, min: 5, max: 30_000 },
@@ -56,7 +85,7 @@ export const ranges = {
   snapshotEveryEntries: { byDefault: 4_096, min: 1, max: 1_000_000 },
   snapshotTrailingEntries: { byDefault: 512, min: 0, max: 1_000_000 },
   snapshotInstallTimeoutMs: { byDefault: 2_000, min: 10, max: 600_000 },
-  // Room for one request of each of some sixty clients: with less the luckiest of them would have it all the time.
+  // The minimum allows one request from each of about sixty clients. With less, some clients would starve.
   pendingRequestsMax: { byDefault: 4_096, min: 64, max: 65_536 },
   uncommittedEntriesMax: { byDefault: 16_384, min: 64, max: 1_000_000 },
   uncommittedBytesMax: { byDefault: 16 * 1024 * 1024, min: 1_024, max: 256 * 1024 * 1024 },
@@ -65,7 +94,7 @@ export const ranges = {
   ...clientOptions,
 } as const;
 
-/** Checks what a user gave and fills in defaults. Throws `OptionsError` with what to do. */
+/** Validates user-supplied Raft options and fills in defaults. Throws `OptionsError` if they are invalid. */
 export function parseOptions(given: unknown): RaftOptions {
   const options = parseNamed('Raft', ranges, given);
   checkTogether(options);
@@ -79,15 +108,15 @@ function checkTogether(options: RaftOptions): void {
   if (electionTimeoutMinMs > electionTimeoutMaxMs) {
     throw new OptionsError('electionTimeoutMinMs must not be above electionTimeoutMaxMs.');
   }
-  // A heartbeat is left out after entries, so that up to one and a half intervals pass without a message.
+  // A heartbeat is skipped after recent entries, so up to 1.5 intervals can pass without a message.
   if (2 * heartbeatMs > electionTimeoutMinMs) {
     throw new OptionsError(
-      'heartbeatMs must be at most half of electionTimeoutMinMs, or followers would not wait for a late heartbeat.',
+      'heartbeatMs must be at most half of electionTimeoutMinMs, or a late heartbeat would trigger an election.',
     );
   }
   if (options.leaseReads && !options.checkQuorum) {
     throw new OptionsError(
-      'leaseReads needs checkQuorum: a lease rests on voters that help no other leader.',
+      'leaseReads needs checkQuorum, because a lease relies on followers rejecting other candidates.',
     );
   }
   checkClientOptions(options);

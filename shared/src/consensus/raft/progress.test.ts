@@ -8,7 +8,7 @@ function progress(cluster: TestCluster, node: string): Progress | undefined {
   return role.name === 'leader' ? role.progress[node] : undefined;
 }
 
-/** Proposes one command after the other, each carried out before the next, as far as messages reach. */
+/** Proposes `count` commands, delivering all permitted messages after each one. */
 function write(cluster: TestCluster, count: number, reaches?: (flight: Flight) => boolean): void {
   for (let i = 0; i < count; i++) {
     cluster.propose(cluster.leader() ?? '', `${i}`);
@@ -16,15 +16,15 @@ function write(cluster: TestCluster, count: number, reaches?: (flight: Flight) =
   }
 }
 
-describe('a follower that comes back', () => {
+describe('a follower that reconnects', () => {
   it.each([
-    ['whose log the leader has whole', 4_096],
-    ['whose entries the leader has compacted long ago', 10],
-  ])('is sent the one entry that it lacks: one %s', (_what, snapshotEveryEntries) => {
+    ['the leader has its whole log', 4_096],
+    ['the leader has compacted older entries', 10],
+  ])('receives only the one missing entry when %s', (_what, snapshotEveryEntries) => {
     const cluster = new TestCluster(3, { snapshotEveryEntries, snapshotTrailingEntries: 5 });
     cluster.elect('s1');
     write(cluster, 30);
-    // The leader goes as well, so that the next one has never heard the follower.
+    // Replace the leader too, so that the new leader has no record of this follower.
     cluster.crash('s3');
     cluster.crash('s1');
     cluster.restart('s1');
@@ -43,10 +43,10 @@ describe('a follower that comes back', () => {
   });
 
   it.each([
-    ['of whose entries it had none', 0],
-    ['of whose entries it lacked the last that are compacted', 26],
+    ['its log was empty', 0],
+    ['it lacked only the last compacted entries', 26],
   ])(
-    'is not sent a snapshot again that it has installed just before its link was lost: one %s',
+    'is not sent a snapshot that it installed just before disconnecting, when %s',
     (_what, held) => {
       const cluster = new TestCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
       cluster.elect('s1');
@@ -64,8 +64,8 @@ describe('a follower that comes back', () => {
   );
 });
 
-describe('a follower that takes what it is sent', () => {
-  it('goes on so, whatever becomes of a snapshot that it no longer needs', () => {
+describe('a follower in replicate mode', () => {
+  it('keeps receiving entries after an obsolete snapshot transfer fails', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     cluster.step('s1', { type: 'snapshotSent', to: 's3', ok: false });
@@ -74,11 +74,11 @@ describe('a follower that takes what it is sent', () => {
   });
 });
 
-describe('a follower whose disk has lost entries that it had acknowledged', () => {
+describe('a follower whose disk has lost acknowledged entries', () => {
   it.each([
-    ['gets them again', 4_096, 11],
-    ['gets all again where nothing of its log is left', 4_096, 0],
-    ['gets a snapshot where the leader has compacted them', 10, 11],
+    ['receives the lost entries again', 4_096, 11],
+    ['receives the whole log if none of it is left', 4_096, 0],
+    ['receives a snapshot if the leader has compacted them', 10, 11],
   ])('%s, and counts for the next majority', (_what, snapshotEveryEntries, kept) => {
     const cluster = new TestCluster(3, { snapshotEveryEntries, snapshotTrailingEntries: 2 });
     cluster.elect('s1');
@@ -98,7 +98,7 @@ describe('a follower whose disk has lost entries that it had acknowledged', () =
 });
 
 describe('a follower that has installed a snapshot', () => {
-  it('gets the next one at once when the leader’s log was compacted beyond it meanwhile', () => {
+  it('immediately receives a newer snapshot if the leader has compacted further in the meantime', () => {
     const cluster = new TestCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
     cluster.elect('s1');
     write(cluster, 30, without('s3'));

@@ -3,7 +3,10 @@ import { assert, type Index } from '../../core/index.js';
 import type { LeaderRole, Progress } from './state.js';
 import type { Step } from './step.js';
 
-/** A new leader's assumption about each follower (Figure 2: nextIndex one past its own log, matchIndex 0). */
+/**
+ * Creates a new leader's record for one follower (Figure 2: `nextIndex` follows the leader's last entry, and
+ * `matchIndex` is 0).
+ */
 export function createProgress(nextIndex: Index, now: number): Progress {
   return {
     matchIndex: 0,
@@ -22,18 +25,21 @@ export function createProgress(nextIndex: Index, now: number): Progress {
 
 export function progressOf(leader: LeaderRole, node: NodeId): Progress {
   const progress = leader.progress[node];
-  assert(progress !== undefined, 'a leader keeps progress for every other member');
+  assert(progress !== undefined, 'a leader tracks the progress of every other member');
   return progress;
 }
 
-/** Whether `node` has answered this leader within the longest election timeout; a new leader begins with that trust in all. */
+/**
+ * Returns whether `node` has responded within the maximum election timeout. A new leader starts this period
+ * for every follower.
+ */
 export function isHeard({ state, now }: Step, leader: LeaderRole, node: NodeId): boolean {
   return node === state.self || now - progressOf(leader, node).heardAt <= state.options.electionTimeoutMaxMs;
 }
 
 /**
- * Looks for where the logs meet, one message at a time, beginning at `nextIndex`. Without it the search goes on where it
- * stood; only what had been sent ahead of the answers is sent again.
+ * Switches a follower to probe mode, which sends one message at a time to find where the logs match. Without
+ * `nextIndex`, it continues an earlier probe, or restarts after `matchIndex` if it was pipelining.
  */
 export function becomeProbe(progress: Progress, nextIndex?: Index): void {
   const from = nextIndex ?? (progress.mode === 'replicate' ? 0 : progress.nextIndex);
@@ -41,23 +47,23 @@ export function becomeProbe(progress: Progress, nextIndex?: Index): void {
   enter(progress, 'probe');
 }
 
-/** Sends no entries before the follower has answered a heartbeat: it is silent, or nobody knows what has reached it. */
+/** Stops sending entries to a follower until it responds to a heartbeat. */
 export function pause(progress: Progress): void {
   becomeProbe(progress);
   progress.isPaused = true;
 }
 
-/** The logs meet: entries are sent ahead of the answers. */
+/** Switches a follower whose log matches to replicate mode, in which entries are pipelined. */
 export function becomeReplicate(progress: Progress): void {
   if (progress.mode !== 'replicate') enter(progress, 'replicate');
 }
 
-/** The host sends the follower a snapshot; entries wait until it says where it stands. */
+/** Switches a follower to snapshot mode, in which no entries are sent until it reports its match index. */
 export function becomeSnapshot(progress: Progress): void {
   enter(progress, 'snapshot');
 }
 
-/** Whatever was on its way counts as lost. */
+/** Sets the mode and treats all in-flight messages as lost. */
 function enter(progress: Progress, mode: Progress['mode']): void {
   progress.mode = mode;
   progress.isPaused = false;

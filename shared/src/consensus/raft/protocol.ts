@@ -29,7 +29,7 @@ const senders: Senders<RaftMessage> = {
   installSnapshotResponse: 'server',
 };
 
-/** Raft, as host and simulator know it. */
+/** The Raft protocol definition, as used by the runtime and the simulator. */
 export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = {
   ...facts,
   instances: {
@@ -50,9 +50,11 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
   salvage,
   bears: {
     clocks: leaseBound,
-    // Who hears no leader and is heard deposes each one without pre-votes, and without checkQuorum a leader that hears nobody stays (6.2, 9.6).
+    // Without PreVote, a node that can send but not receive deposes every leader. Without checkQuorum, a
+    // leader that cannot receive never steps down (dissertation 6.2, 9.6).
     links: ({ electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum }) => ({
-      // Timeouts that lie closer together than messages take split the votes, term after term (9.3).
+      // If the timeout range is narrower than the message delay, votes split in every term (dissertation
+      // 9.3).
       roundTripMs: Math.min(electionTimeoutMinMs, electionTimeoutMaxMs - electionTimeoutMinMs) / 2,
       heartbeatMs,
       halfLinks: preVote && checkQuorum,
@@ -63,7 +65,7 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
     ...facts.rules,
     createChecker: (voters) => new RaftChecker(voters),
     holdsLease: (state, now) => state.role.name === 'leader' && canReadByLease(state, state.role.lease, now),
-    // One vote a term, at most one leader in it, and nothing old.
+    // These notes are evidence of double votes, a second leader and stale reads.
     provingNotes: ['vote-granted', 'second-leader', readByLease],
   },
 };

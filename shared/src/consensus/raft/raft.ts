@@ -47,7 +47,7 @@ import {
 import { createState, type LeaderRole, type RaftState } from './state.js';
 import { electionTimer, heartbeatTimer, resetElectionTimer, type Step, send } from './step.js';
 
-/** A Raft server: runs on each voter, and on each node that may be made one. */
+/** The Raft server Process. It runs on every voter and on every node that may become one. */
 export const raftServer: Process<RaftState, RaftMessage, RaftOptions> = {
   create: createState,
   step,
@@ -70,7 +70,7 @@ function handle(step: Step, event: ProcessEvent<RaftMessage>): void {
       waitOutLease(state, event.now, null);
       return resetElectionTimer(step);
     case 'deliver':
-      // Without its snapshot it says nothing.
+      // Ignore an InstallSnapshot message that arrives without snapshot data.
       if (event.message.type === 'installSnapshot' && event.snapshot === undefined) return;
       return onDeliver(step, event.from, event.message);
     case 'timeout':
@@ -100,7 +100,7 @@ function handle(step: Step, event: ProcessEvent<RaftMessage>): void {
       return changeSpeed(state, event.now, event.speed, event.isPaused);
     case 'clockJumped':
       return onClockJumped(step, event.byMs);
-    // Requests come through the client Process; suspicions and failed connections tell Raft nothing that its timers don't.
+    // Requests arrive as messages from the client Process. Raft detects failures with its own timers.
     case 'propose':
     case 'read':
     case 'control':
@@ -125,7 +125,10 @@ function onClockJumped(step: Step, byMs: number): void {
   else if (options.leaseReads) resetElectionTimer(step);
 }
 
-/** Without a link to the leader, requests can't be passed on to it; its next heartbeat makes it the leader again. */
+/**
+ * Forgets the leader when its link goes down, so that requests are not forwarded to it. Its next heartbeat
+ * restores it.
+ */
 function onLinkChange(state: RaftState, peer: NodeId, isUp: boolean): void {
   if (!isUp && state.leader === peer) state.leader = null;
 }
@@ -137,7 +140,7 @@ function follows(leader: LeaderRole, node: NodeId): boolean {
 function onTimeout(step: Step, timer: string): void {
   const { role } = step.state;
   if (timer === electionTimer) return onElectionTimeout(step);
-  // A timer that was cancelled in the same moment may still fire.
+  // A timer can still fire if it was cancelled just as it became due.
   if (role.name !== 'leader') return;
   if (timer === heartbeatTimer) onHeartbeatTimeout(step, role);
   else onCommitTimeout(step, role);
@@ -167,25 +170,26 @@ function onDeliver(step: Step, from: NodeId, message: RaftMessage): void {
     case 'controlRequest':
       if (mayAsk(from, message, votersOf(configuration))) onControlRequest(step, message);
       return;
-    // These are for the client Process.
+    // These messages are for the client Process.
     case 'clientResponses':
     case 'clusterServers':
       return;
     default:
-      // Of any server: one that this node's configuration does not know may lead, or have to (section 6).
+      // Accept messages from any server, because the leader or a candidate may not be in this node's
+      // configuration yet (section 6).
       onServerMessage(step, from, message);
   }
 }
 
-/** The rules for terms (5.1), once for all messages; then one function for each type. */
+/** Applies the term rules of section 5.1 to a message, then dispatches it by type. */
 function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void {
   const { state } = step;
-  // Neither a pre-vote nor a disruptive candidate may raise the term.
+  // Neither a PreVote request nor a disruptive candidate may increase the term.
   if (message.type === 'requestPreVote') return onRequestPreVote(step, from, message);
   if (!admitJump(state, message.term, state.currentTerm)) return;
   if (isDisruptive(step, from, message)) return;
   if (message.term > state.currentTerm) adoptTerm(step, message.term, from);
-  // A pre-vote is granted by nodes of lower terms as well: its answer names the question instead.
+  // Nodes with lower terms also grant pre-votes, so the response is matched by `requestTerm` instead.
   if (message.type === 'requestPreVoteResponse') return onRequestPreVoteResponse(step, from, message);
   if (message.term < state.currentTerm) return onStaleTerm(step, from, message);
   const { role } = state;
@@ -209,7 +213,7 @@ function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void
   }
 }
 
-/** Section 5.1: a request with a stale term is rejected; the answer's term makes its sender step down. */
+/** Rejects a request with a stale term (section 5.1). The term in the response makes the sender step down. */
 function onStaleTerm(step: Step, from: NodeId, message: ServerMessage): void {
   const { currentTerm: term, log } = step.state;
   switch (message.type) {
@@ -235,7 +239,10 @@ function onStaleTerm(step: Step, from: NodeId, message: ServerMessage): void {
   }
 }
 
-/** Section 6.2: a follower passes requests on to the leader, or tells the client to ask again. */
+/**
+ * Handles client requests on the leader. A follower forwards them, or asks the client to retry (dissertation
+ * 6.2).
+ */
 function onRequests(step: Step, message: ClientRequests): void {
   const { role } = step.state;
   const { client, hops, requests, configuration } = message;

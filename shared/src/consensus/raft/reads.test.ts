@@ -33,7 +33,7 @@ const echo = (state: RaftState, from: string, round: number, matchIndex = 1) =>
   });
 const queries = (effects: ReturnType<typeof deliver>) => effects.filter(({ type }) => type === 'query');
 
-/** Leads, with the entry of its own term committed. */
+/** Creates a leader that has committed an entry of its own term. */
 const established = () => {
   const state = lead(server());
   for (const from of ['b', 'c', 'd', 'e']) echo(state, from, 0);
@@ -41,7 +41,7 @@ const established = () => {
 };
 
 describe('ReadIndex (dissertation 6.4)', () => {
-  it('a leader without a committed entry of its own term refuses reads: it holds them until it has one', () => {
+  it('holds reads until the leader has committed an entry of its own term', () => {
     const state = lead(server({ currentTerm: 1, terms: [1] }));
     expect(deliver(state, 'z', reads(1))).toEqual([]);
     expect(queries(echo(state, 'b', 0, 2))).toEqual([]);
@@ -56,7 +56,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     ]);
   });
 
-  it('asks the store only after a quorum has confirmed that it still leads', () => {
+  it('queries the store only after a quorum has confirmed the leadership', () => {
     const state = established();
     expect(sent(deliver(state, 'z', reads(1))).map(({ to, message }) => [to, message.type])).toEqual(
       ['b', 'c', 'd', 'e'].map((to) => [to, 'appendEntries']),
@@ -79,13 +79,13 @@ describe('ReadIndex (dissertation 6.4)', () => {
     ]);
   });
 
-  it('echoes of an earlier round confirm nothing', () => {
+  it('does not confirm a read with responses from an earlier round', () => {
     const state = established();
     deliver(state, 'z', reads(1));
     for (const from of ['b', 'c', 'd', 'e']) expect(queries(echo(state, from, 0))).toEqual([]);
   });
 
-  it('a learner’s echo confirms nothing', () => {
+  it('does not count a learner’s response towards confirming a read', () => {
     const state = holding(
       { voters: ['a', 'b', 'c'], incoming: null, learners: ['d', 'e'] },
       { preVote: false },
@@ -100,7 +100,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(queries(echo(state, 'c', 1, 2))).toHaveLength(1);
   });
 
-  it('the same read asked twice is answered twice, in rounds of their own', () => {
+  it('answers a duplicate read again in a separate round', () => {
     const state = established();
     deliver(state, 'z', reads(1));
     deliver(state, 'z', reads(1));
@@ -114,7 +114,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     }
   });
 
-  it('a rejection confirms as well: its sender takes this node for its leader', () => {
+  it('counts an AppendEntries rejection in the current term towards confirming a read', () => {
     const state = established();
     deliver(state, 'z', reads(1));
     echo(state, 'b', 1);
@@ -130,7 +130,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(queries(effects)).toHaveLength(1);
   });
 
-  it('reads that come during a round share the next one', () => {
+  it('batches reads that arrive during a round into the next round', () => {
     const state = established();
     deliver(state, 'z', reads(1));
     expect(deliver(state, 'z', reads(2, 3))).toEqual([]);
@@ -144,7 +144,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(queries(echo(state, 'd', 2))).toHaveLength(2);
   });
 
-  it('a round whose messages were lost is confirmed by the next heartbeats', () => {
+  it('repeats a lost round in the next heartbeats', () => {
     const state = established();
     deliver(state, 'z', reads(1));
     const later = nowMs + state.options.heartbeatMs;
@@ -153,7 +153,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     for (const message of messages) expect(message).toMatchObject({ type: 'appendEntries', round: 1 });
   });
 
-  it('a voter alone answers at once', () => {
+  it('serves reads immediately in a single-voter cluster', () => {
     const state = server({ voters: ['a'] });
     timeout(state, 'election');
     persisted(state, 1);
@@ -164,11 +164,12 @@ describe('ReadIndex (dissertation 6.4)', () => {
   });
 
   it.each([2, 3])(
-    'a read that waits while %s voters shrink to one is answered: the one is the quorum',
+    'answers a pending read when the cluster shrinks from %s voters to one',
     (count) => {
       const cluster = new TestCluster(count);
       cluster.elect('s1');
-      // The leader's own disk is the last to hold C_old,new, and the echoes of the read's round come when C_new is durable.
+      // The leader persists C_old,new last, and the responses for the read's round arrive only after C_new is
+      // durable.
       const change = cluster.reconfigure('s1', 's1');
       while (cluster.flights[0] !== undefined) {
         const { to } = cluster.flights[0];
@@ -189,7 +190,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     },
   );
 
-  it('a deposed leader in a minority answers no read: it could be stale', () => {
+  it('a leader in a minority partition serves no reads', () => {
     const cluster = new TestCluster(5);
     cluster.elect('s1');
     const split = ({ from, to }: { from: string; to: string }) =>

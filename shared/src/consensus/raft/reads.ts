@@ -15,7 +15,10 @@ import { sendHeartbeat } from './replication.js';
 import type { LeaderRole, RaftState } from './state.js';
 import type { Step } from './step.js';
 
-/** Takes reads; they wait for a round of their own that begins after they came (dissertation 6.4), unless a lease holds. */
+/**
+ * Serves reads under the lease if possible, and otherwise queues them for the next ReadIndex round
+ * (dissertation 6.4).
+ */
 export function addReads(step: Step, leader: LeaderRole, reads: readonly PendingRead[]): void {
   if (canReadByLease(step.state, leader.lease, step.now) && knowsCommitted(step.state)) {
     return queryByLease(step, leader, reads, step.state.commitIndex);
@@ -24,7 +27,7 @@ export function addReads(step: Step, leader: LeaderRole, reads: readonly Pending
   startRound(step, leader);
 }
 
-/** ReadIndex, steps 1-3: a round is a heartbeat to everybody, counted by its echoes. */
+/** Starts a ReadIndex round by sending a heartbeat to all followers (dissertation 6.4, steps 1–3). */
 export function startRound(step: Step, leader: LeaderRole): void {
   if (!knowsCommitted(step.state) || !beginReads(leader, step.state.commitIndex)) return;
   timeRound(leader.lease, leader.round, step.now);
@@ -32,7 +35,10 @@ export function startRound(step: Step, leader: LeaderRole): void {
   confirmRound(step, leader);
 }
 
-/** Steps 4-5: the newest round that a quorum has echoed. */
+/**
+ * Finds the latest round that a quorum has acknowledged, extends the lease and serves that round's reads
+ * (dissertation 6.4, steps 4–5).
+ */
 export function confirmRound(step: Step, leader: LeaderRole): void {
   const { configuration, self } = step.state;
   const confirmed = reachedByQuorum(configuration, (node) =>
@@ -44,7 +50,10 @@ export function confirmRound(step: Step, leader: LeaderRole): void {
   startRound(step, leader);
 }
 
-/** A leader without a committed entry of its own term does not know yet what is committed, and holds its reads. */
+/**
+ * Returns whether the leader has committed an entry of its own term. Until then its commit index may be
+ * stale, so reads must wait.
+ */
 function knowsCommitted({ log, commitIndex, currentTerm }: RaftState): boolean {
   return logs.termAt(log, commitIndex) === currentTerm;
 }

@@ -16,14 +16,14 @@ const snapshotMetaSchema = v.strictObject({
   compactedTerm: whole,
 });
 
-/** Figure 2's persistent state, and the snapshot. */
+/** Raft's persistent state (Figure 2), together with the snapshot's metadata. */
 export type Persistent = {
   readonly hardState: { readonly currentTerm: Reign; readonly votedFor: NodeId | null };
   readonly snapshot: { readonly index: Index; readonly meta: SnapshotMeta } | null;
   readonly log: logs.Log;
 };
 
-/** Reads what a server's disk holds. Throws when that is what Raft never wrote. */
+/** Parses a server's disk contents. Throws if they are not valid Raft state. */
 export function readDisk(disk: DiskImage): Persistent {
   const value = disk.values[hardStateKey];
   const hardState =
@@ -41,8 +41,8 @@ export function readDisk(disk: DiskImage): Persistent {
 }
 
 /**
- * Section 5.1, Figure 2: a restarted server is a follower with the term, vote and log of its disk. What was committed is
- * volatile: it starts at the snapshot, where the store starts too. Throws when the disk holds what Raft never wrote.
+ * Restores the term, vote and log from disk after a restart (section 5.1, Figure 2). The commit index is
+ * volatile and restarts at the snapshot's index. Throws if the disk does not contain valid Raft state.
  */
 export function recover(state: RaftState, disk: DiskImage): void {
   const { hardState, snapshot, log } = readDisk(disk);
@@ -55,7 +55,7 @@ export function recover(state: RaftState, disk: DiskImage): void {
   }
   state.log = log;
   state.durability.durableIndex = logs.lastIndex(log);
-  // Configurations up to the snapshot's index are in the one that it carries.
+  // The snapshot already includes any configuration up to its index.
   for (let index = state.commitIndex + 1; index <= logs.lastIndex(log); index++) {
     const entry = logs.entryAt(log, index);
     if (entry.kind === 'configuration') enterConfiguration(state, entry.term, index, entry.configuration);

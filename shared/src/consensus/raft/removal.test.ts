@@ -15,8 +15,8 @@ import {
   without,
 } from './testing/index.js';
 
-describe('removal', () => {
-  it('a leader that is not in C_new leads until it is committed, not counting itself, and hands over', () => {
+describe('removing servers', () => {
+  it('a leader that removes itself commits C_new and then transfers leadership', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const request = cluster.reconfigure('s1', 's2', 's3');
@@ -26,7 +26,7 @@ describe('removal', () => {
     expect(cluster.notes.map(({ code }) => code)).toContain('timeout-now');
   });
 
-  it('its own copy is not enough for C_new', () => {
+  it('a leader that is not in C_new does not count its own copy towards the commit', () => {
     const state = lead(server({ voters: ['a', 'b', 'c'] }));
     for (const from of ['b', 'c']) deliver(state, from, accepted(1, 1));
     deliver(state, 'z', reconfigure(7, 'b', 'c'));
@@ -40,7 +40,7 @@ describe('removal', () => {
     expect(state.commitIndex).toBe(3);
   });
 
-  it('a leader that cannot hand over steps down after an election timeout', () => {
+  it('a removed leader steps down after an election timeout if the transfer fails', () => {
     const cluster = new TestCluster(3, { checkQuorum: false });
     cluster.elect('s1');
     cluster.reconfigure('s1', 's2', 's3');
@@ -51,7 +51,7 @@ describe('removal', () => {
   });
 
   it.each([0, 5])(
-    'a removed node hears that it is, and starts no election (commitNoticeMs %s)',
+    'a removed node learns of its removal and starts no election (commitNoticeMs %s)',
     (commitNoticeMs) => {
       const cluster = new TestCluster(3, { commitNoticeMs });
       cluster.elect('s1');
@@ -69,7 +69,7 @@ describe('removal', () => {
   );
 
   it.each([true, false])(
-    'a removed node can’t disturb, even one that never heard of it (PreVote %s)',
+    'a node that missed its own removal does not disrupt the leader (PreVote %s)',
     (preVote) => {
       const cluster = new TestCluster(4, { preVote });
       cluster.elect('s1');
@@ -83,7 +83,7 @@ describe('removal', () => {
     },
   );
 
-  it('a server that is not in its newest configuration stands while nobody else can lead (4.2.2)', () => {
+  it('a server removed by an uncommitted C_new can still become a candidate (dissertation 4.2.2)', () => {
     const cluster = new TestCluster(2);
     cluster.elect('s1');
     cluster.reconfigure('s1', 's2');
@@ -97,7 +97,7 @@ describe('removal', () => {
     expect(cluster.state('s2').configuration).toEqual(stable('s2'));
   });
 
-  it('a node that was removed may come back', () => {
+  it('a removed node can be added again', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     cluster.reconfigure('s1', 's1', 's2');
@@ -109,7 +109,7 @@ describe('removal', () => {
     expect(cluster.state('s3').configuration).toEqual(stable('s1', 's2', 's3'));
   });
 
-  it('a follower that nobody reaches is removed, and is sent nothing more', () => {
+  it('removes an unreachable follower and sends it no more messages', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     cluster.crash('s3');
@@ -123,18 +123,18 @@ describe('removal', () => {
     expect([...reached].sort()).toEqual(['s1', 's2']);
   });
 
-  it('what waited for a removed server is committed by the smaller majority', () => {
+  it('commits pending entries with the smaller quorum after a removal', () => {
     const cluster = new TestCluster(2);
     cluster.elect('s1');
     const change = cluster.reconfigure('s1', 's1');
     const [request] = cluster.propose('s1', 'x');
     let reached = 0;
-    // s2 acknowledges C_old,new and nothing behind it.
+    // s2 acknowledges C_old,new but no later entry.
     cluster.pass(100, ({ to }) => to !== 's2' || reached++ < 1);
     expect([cluster.answered(change), cluster.answered(request)]).toEqual([['ok'], ['ok']]);
   });
 
-  it('half of an even cluster commits nothing, and one server more is enough', () => {
+  it('two of four servers commit nothing, but three elect a leader', () => {
     const cluster = new TestCluster(4);
     cluster.elect('s1');
     const [lost] = cluster.propose('s1', 'x');
@@ -144,7 +144,7 @@ describe('removal', () => {
     expect(cluster.leader()).not.toBeNull();
   });
 
-  it('a removed leader hands over to the voter that has most of the log, of those that answer', () => {
+  it('a removed leader transfers leadership to the most up-to-date responsive voter', () => {
     const state = lead(server({ voters: ['a', 'b', 'c', 'd', 'e'] }, { electionTimeoutMaxMs: 300 }));
     const answer = (from: string, matchIndex: number, now: number) =>
       deliver(state, from, accepted(matchIndex, 1), now);

@@ -66,7 +66,7 @@ const requests = (...numbers: readonly number[]) =>
   }) as const;
 
 describe('AppendEntries at a follower (5.3, Figure 2)', () => {
-  it('appends what is new and acknowledges it once it is durable', () => {
+  it('appends new entries and acknowledges them once they are durable', () => {
     const state = server({ currentTerm: 1, terms: [1] });
     expect(acts(deliver(state, 'b', append(1, 1, 1, [1, 1])))).toEqual([
       electionTimer,
@@ -82,7 +82,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
     ]);
   });
 
-  it('a heartbeat behind entries that are not durable yet acknowledges only what is', () => {
+  it('acknowledges only durable entries in response to a heartbeat', () => {
     const state = server({ currentTerm: 1, terms: [1] });
     deliver(state, 'b', append(1, 1, 1, [1]));
     expect(sent(deliver(state, 'b', append(1, 2, 1, [])))).toEqual([{ to: 'b', message: accepted(1, 1) }]);
@@ -90,7 +90,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
     expect(sent(deliver(state, 'b', append(1, 2, 1, [])))).toEqual([{ to: 'b', message: accepted(1, 2) }]);
   });
 
-  it('"if the follower does not find an entry with the same index and term, it refuses": its log ends before', () => {
+  it('rejects AppendEntries whose prevLogIndex is beyond the end of its log', () => {
     const state = server({ currentTerm: 1, terms: [1] });
     expect(sent(deliver(state, 'b', append(1, 5, 1, [1])))).toEqual([
       { to: 'b', message: rejected(1, 5, null, 2) },
@@ -98,7 +98,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
     expect(terms(state)).toEqual([1]);
   });
 
-  it('the hint never points at what is committed: the leader has that', () => {
+  it('never returns a conflict hint that points to a committed entry', () => {
     const state = server({ currentTerm: 4, terms: [1, 2, 2, 2] });
     deliver(state, 'b', append(4, 2, 2, [], 2));
     expect(sent(deliver(state, 'b', append(4, 4, 4, [4])))).toEqual([
@@ -107,14 +107,14 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
     expect(sent(deliver(state, 'b', append(4, 2, 9, [])))).toEqual([{ to: 'b', message: accepted(4, 2) }]);
   });
 
-  it('the same: another term there, and the hint names where that term begins', () => {
+  it('rejects a mismatched prevLogTerm and returns the first index of the conflicting term', () => {
     const state = server({ currentTerm: 4, terms: [1, 2, 2, 2] });
     expect(sent(deliver(state, 'b', append(4, 4, 4, [4])))).toEqual([
       { to: 'b', message: rejected(4, 4, 2, 2) },
     ]);
   });
 
-  it('deletes an entry that conflicts and all that follow it, and appends the leader’s, in one write', () => {
+  it('replaces a conflicting entry and all later ones with the leader’s entries in one write', () => {
     const state = server({ currentTerm: 4, terms: [1, 2, 2, 2] });
     const effects = deliver(state, 'b', append(4, 2, 2, [3, 4]));
     expect(effects.find(({ type }) => type === 'persist')).toEqual({
@@ -127,14 +127,14 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
       ],
     });
     expect(terms(state)).toEqual([1, 2, 3, 4]);
-    // Of what its disk held two entries are left, until the new ones are there.
+    // Only the first two entries count as durable until the new write completes.
     expect(state.durability.durableIndex).toBe(2);
     persisted(state, 1);
     expect(state.durability).toMatchObject({ durableIndex: 4, unstable: [] });
     expect(notes(effects)).toEqual([{ code: 'log-truncated', data: { from: 3, to: 4, term: 2 } }]);
   });
 
-  it('leaderCommit moves its commit index, as far as this message has verified the log', () => {
+  it('advances its commit index to leaderCommit, but not beyond the entries that the message verified', () => {
     const state = server({ currentTerm: 1, terms: [1, 1, 1] });
     const effects = deliver(state, 'b', append(1, 1, 1, [1], 9));
     expect(state.commitIndex).toBe(2);
@@ -144,14 +144,14 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
     });
   });
 
-  it('its commit index never falls', () => {
+  it('never decreases its commit index', () => {
     const state = server({ currentTerm: 1, terms: [1, 1, 1] });
     deliver(state, 'b', append(1, 3, 1, [], 3));
     deliver(state, 'b', append(1, 1, 1, [], 1));
     expect(state.commitIndex).toBe(3);
   });
 
-  it('a duplicate changes nothing and is acknowledged again', () => {
+  it('acknowledges a duplicate message without changing its log', () => {
     const state = server({ currentTerm: 1, terms: [1] });
     deliver(state, 'b', append(1, 1, 1, [1, 1]));
     persisted(state, 1);
@@ -161,7 +161,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
     ]);
   });
 
-  it('what it holds already, of several terms, it does not write again', () => {
+  it('does not rewrite entries that it already has, across several terms', () => {
     const state = server({ currentTerm: 4, terms: [1, 2, 3, 4] });
     expect(acts(deliver(state, 'b', append(4, 0, 0, [1, 2, 3, 4])))).toEqual([
       electionTimer,
@@ -169,13 +169,13 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
     ]);
   });
 
-  it('would rather end than cut what is committed, as only a liar asks it to', () => {
+  it('throws instead of truncating a committed entry', () => {
     const state = server({ currentTerm: 4, terms: [1, 2, 2] });
     deliver(state, 'b', append(4, 2, 2, [], 2));
-    expect(() => deliver(state, 'b', append(4, 1, 1, [3]))).toThrow('a committed entry is never cut');
+    expect(() => deliver(state, 'b', append(4, 1, 1, [3]))).toThrow('a committed entry is never truncated');
   });
 
-  it('ABA: a delayed append of a shorter prefix does not cut a newer suffix', () => {
+  it('does not truncate newer entries when a delayed, shorter AppendEntries arrives', () => {
     const state = server({ currentTerm: 3, terms: [1] });
     deliver(state, 'b', append(3, 1, 1, [3]));
     deliver(state, 'b', append(3, 1, 1, [3, 3, 3]));
@@ -183,7 +183,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
     expect(terms(state)).toEqual([1, 3, 3, 3]);
   });
 
-  it('messages that come in the wrong order: the later one is refused and nothing is lost when both are sent again', () => {
+  it('rejects an out-of-order message and accepts it when it is resent', () => {
     const state = server({ currentTerm: 1, terms: [1] });
     expect(sent(deliver(state, 'b', append(1, 3, 1, [1])))[0]?.message).toMatchObject({ success: false });
     deliver(state, 'b', append(1, 1, 1, [1, 1]));
@@ -191,7 +191,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
     expect(lastIndex(state.log)).toBe(4);
   });
 
-  it('an acknowledgement of entries that were cut meanwhile claims nothing about their successors', () => {
+  it('does not treat replacement entries as durable when the write of truncated ones completes', () => {
     const state = server({ currentTerm: 2, terms: [1] });
     deliver(state, 'b', append(2, 1, 1, [2, 2, 2]));
     deliver(state, 'c', append(3, 1, 1, [3]));
@@ -213,7 +213,7 @@ describe('Figure 7: the six followers of the leader of term 8', () => {
     f: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
   };
 
-  it.each(Object.entries(followers))('(%s) comes to hold exactly the leader’s log', (_name, held) => {
+  it.each(Object.entries(followers))('follower (%s) ends up with exactly the leader’s log', (_name, held) => {
     const voters = ['a', 'l', 'x'];
     const follower = server({ currentTerm: Math.max(...held), terms: held, voters });
     const leader = server({ currentTerm: 7, terms: leaderTerms, voters });
@@ -222,7 +222,8 @@ describe('Figure 7: the six followers of the leader of term 8', () => {
     persisted(leader, 1);
     let effects = deliver(leader, 'x', { type: 'requestVoteResponse', term: 8, voteGranted: true });
     let roundTrips = 0;
-    // The follower stands for the leader's "l" here, and the leader is "x" to it: only the logs matter.
+    // The leader knows this follower as "l", and the follower knows the leader as "x". Only the logs matter
+    // here.
     for (;;) {
       const [message] = appends(effects, 'l');
       if (message === undefined) break;
@@ -230,23 +231,23 @@ describe('Figure 7: the six followers of the leader of term 8', () => {
       const answers = deliver(follower, 'x', message);
       for (const effect of answers) if (effect.type === 'persist') persisted(follower, effect.write);
       const [answer] = sent(answers);
-      if (answer === undefined) throw new Error('a follower answers');
+      if (answer === undefined) throw new Error('the follower did not respond');
       effects = deliver(leader, 'l', answer.message);
     }
     expect(terms(follower)).toEqual([...leaderTerms, 8]);
-    // With the hint one round trip passes over a whole term.
+    // With the conflict hint, each round trip skips a whole term.
     expect(roundTrips).toBeLessThanOrEqual(3);
   });
 });
 
-describe('a leader replicates (5.3)', () => {
+describe('log replication at the leader (5.3)', () => {
   const leading = (options = {}) => {
     const state = lead(server({ currentTerm: 1, terms: [1] }, options));
     for (const from of ['b', 'c', 'd', 'e']) deliver(state, from, accepted(2, 2));
     return state;
   };
 
-  it('what clients ask for in one message is one write and one message a follower, side by side', () => {
+  it('turns a batch of client writes into one disk write and one message per follower', () => {
     const state = leading();
     const entries = [1, 2, 3].map(() => command(2, 'x'));
     const message = {
@@ -268,7 +269,7 @@ describe('a leader replicates (5.3)', () => {
     ]);
   });
 
-  it('commits what a quorum holds, its own disk counted only when durable', () => {
+  it('counts its own copy towards a commit only once it is durable', () => {
     const state = leading();
     deliver(state, 'z', requests(1));
     deliver(state, 'b', accepted(2, 3));
@@ -282,14 +283,14 @@ describe('a leader replicates (5.3)', () => {
     ]);
   });
 
-  it('commits without its own disk when a quorum of the others holds it', () => {
+  it('commits before its own write completes if a quorum of followers has the entry', () => {
     const state = leading();
     deliver(state, 'z', requests(1));
     for (const from of ['b', 'c', 'd']) deliver(state, from, accepted(2, 3));
     expect(state.commitIndex).toBe(3);
   });
 
-  it('the client is answered once its entry has been applied', () => {
+  it('responds to the client once the entry has been applied', () => {
     const state = leading();
     deliver(state, 'z', requests(7));
     persisted(state, 3);
@@ -317,7 +318,7 @@ describe('a leader replicates (5.3)', () => {
     ]);
   });
 
-  it('followers learn the commit index at once when nothing else is on its way', () => {
+  it('sends followers the new commit index immediately when commitNoticeMs is 0', () => {
     const state = leading();
     deliver(state, 'z', requests(1));
     persisted(state, 3);
@@ -328,7 +329,7 @@ describe('a leader replicates (5.3)', () => {
     }
   });
 
-  it('a busy leader lets the next entries carry it: the notice waits, and is dropped for whom it has reached', () => {
+  it('skips the delayed commit notice if new entries have carried the commit index', () => {
     const state = leading({ commitNoticeMs: 5 });
     timeout(state, 'commit');
     deliver(state, 'z', requests(1));
@@ -342,7 +343,7 @@ describe('a leader replicates (5.3)', () => {
     expect(timeout(state, 'commit')).toEqual([]);
   });
 
-  it('where commit follows commit, the notice waits for the last one', () => {
+  it('postpones the commit notice while the commit index keeps advancing', () => {
     const state = leading({ commitNoticeMs: 5 });
     timeout(state, 'commit');
     const commit = (index: number) => {
@@ -356,7 +357,7 @@ describe('a leader replicates (5.3)', () => {
     expect(appends(timeout(state, 'commit'), 'd')).toMatchObject([{ entries: [], leaderCommit: 4 }]);
   });
 
-  it('sends on without waiting for answers, up to its window, and then lets entries gather', () => {
+  it('pipelines messages up to the in-flight limit and then batches further entries', () => {
     const state = leading({ inflightMessagesMax: 2 });
     const counts = [1, 2, 3, 4].map((number) => appends(deliver(state, 'z', requests(number)), 'b').length);
     expect(counts).toEqual([1, 1, 0, 0]);
@@ -366,7 +367,7 @@ describe('a leader replicates (5.3)', () => {
     expect(appends(deliver(state, 'z', requests(5)), 'b')).toEqual([]);
   });
 
-  it('the window is one of bytes, too: nothing more while what is on its way weighs that much', () => {
+  it('stops sending to a follower at the in-flight byte limit', () => {
     const state = leading({ inflightMessagesMax: 256, inflightBytesMax: 1_024 });
     const large = { ...requests(1), requests: [request(1, 'x'.repeat(1_024 - 40))] };
     expect(appends(deliver(state, 'z', large), 'b')).toHaveLength(1);
@@ -378,7 +379,7 @@ describe('a leader replicates (5.3)', () => {
     expect(appends(deliver(state, 'z', requests(4)), 'b')).toHaveLength(1);
   });
 
-  it('splits what is too much for one message', () => {
+  it('splits entries across messages at the entry and byte limits', () => {
     const state = leading({ entriesPerMessageMax: 2 });
     expect(
       appends(deliver(state, 'z', requests(1, 2, 3, 4, 5)), 'b').map(({ entries }) => entries.length),
@@ -392,7 +393,7 @@ describe('a leader replicates (5.3)', () => {
     expect(appends(deliver(narrow, 'z', message), 'b').map(({ entries }) => entries.length)).toEqual([1, 1]);
   });
 
-  it('a rejection that is late, repeated, or about what nobody has says nothing', () => {
+  it('ignores stale, duplicate and out-of-range rejections', () => {
     const state = leading();
     deliver(state, 'z', requests(1, 2, 3));
     expect(deliver(state, 'b', rejected(2, 99, null, 1))).toEqual([]);
@@ -403,32 +404,32 @@ describe('a leader replicates (5.3)', () => {
   });
 
   it.each([
-    ['a term that it has as well: behind the last entry of that term', 4, 2, 6],
-    ['a term that it has not: where that term begins', 3, 2, 2],
-    ['no entry at all: behind the end of the follower’s log', null, 3, 3],
-  ] as const)('a rejection that names %s', (_what, conflictTerm, conflictIndex, nextIndex) => {
+    ['after its own last entry of the conflicting term', 4, 2, 6],
+    ['at the start of a conflicting term that it lacks', 3, 2, 2],
+    ['after the end of the follower’s shorter log', null, 3, 3],
+  ] as const)('after a rejection, retries %s', (_what, conflictTerm, conflictIndex, nextIndex) => {
     const state = lead(server({ currentTerm: 7, terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6] }));
     deliver(state, 'b', rejected(8, 10, conflictTerm, conflictIndex));
     expect(state.role).toMatchObject({ progress: { b: { nextIndex } } });
   });
 
-  it('no rejection moves nextIndex up, whatever its hint says', () => {
+  it('never increases nextIndex on a rejection, whatever the hint', () => {
     const state = leading();
     deliver(state, 'b', rejected(2, 1, null, 1));
     deliver(state, 'z', requests(1, 2, 3));
     const progress = () => (state.role.name === 'leader' ? state.role.progress['b'] : undefined);
-    // It rejects what follows entry 3, and a liar's hint points behind that.
+    // The follower rejects prevLogIndex 3 with a false hint that points beyond it.
     deliver(state, 'b', rejected(2, 3, null, 5));
     expect(progress()).toMatchObject({ mode: 'probe', nextIndex: 3 });
     deliver(state, 'b', rejected(2, 2, 9, 5));
     expect(progress()).toMatchObject({ mode: 'probe', nextIndex: 2 });
   });
 
-  it('a rejection makes it look for where the logs meet, one message at a time', () => {
+  it('probes one message at a time after a rejection until the logs match', () => {
     const state = leading();
     deliver(state, 'z', requests(1));
     const effects = deliver(state, 'b', rejected(2, 2, null, 1));
-    // b had acknowledged entry 2: a rejection of what it holds is an old one.
+    // b has already acknowledged entry 2, so this rejection is stale.
     expect(effects).toEqual([]);
     const found = deliver(state, 'b', rejected(2, 3, null, 3));
     expect(appends(found, 'b')).toMatchObject([{ prevLogIndex: 2 }]);
@@ -439,7 +440,7 @@ describe('a leader replicates (5.3)', () => {
     expect(appends(deliver(state, 'b', accepted(2, 3)), 'b')).toMatchObject([{ prevLogIndex: 3 }]);
   });
 
-  it('sends heartbeats in idle periods alone (5.2): who was just sent entries needs none', () => {
+  it('skips the heartbeat for a follower that was recently sent entries (5.2)', () => {
     const state = leading();
     const soon = nowMs + state.options.heartbeatMs / 2;
     deliver(state, 'z', requests(1));
@@ -447,7 +448,7 @@ describe('a leader replicates (5.3)', () => {
     expect(appends(timeout(state, 'heartbeat', soon), 'b')).toHaveLength(1);
   });
 
-  it('the longest heartbeat that is allowed deposes no leader, whenever a write makes it leave one out', () => {
+  it('keeps its leadership at the longest allowed heartbeat interval when writes cause skipped heartbeats', () => {
     const cluster = new TestCluster(3, { heartbeatMs: 75 });
     const links = new SlowLinks(cluster, 3);
     links.pass(5_000, () => cluster.leader() !== null);
@@ -460,7 +461,7 @@ describe('a leader replicates (5.3)', () => {
     expect(cluster.state(leader)).toMatchObject({ role: { name: 'leader' }, currentTerm });
   });
 
-  it('retries a silent follower with heartbeats alone, and sends entries again when it answers', () => {
+  it('sends only heartbeats to an unresponsive follower, and resumes entries when it responds', () => {
     const state = leading({ checkQuorum: false });
     deliver(state, 'z', requests(1));
     const later = nowMs + 150;
@@ -476,7 +477,7 @@ describe('a leader replicates (5.3)', () => {
     ]);
   });
 
-  it('a link that comes back is probed at once', () => {
+  it('probes a follower as soon as its link is restored', () => {
     const state = leading();
     deliver(state, 'z', requests(1));
     step(state, { type: 'peerDown', now: nowMs, peer: 'b' });
@@ -485,14 +486,14 @@ describe('a leader replicates (5.3)', () => {
     expect(appends(effects, 'b')).toMatchObject([{ prevLogIndex: 2, entries: [{}, {}] }]);
   });
 
-  it('an answer that claims what nobody can have is not believed', () => {
+  it('ignores responses that refer to indexes beyond its log', () => {
     const state = leading();
     deliver(state, 'b', accepted(2, 1_000_000));
     deliver(state, 'b', rejected(2, 1_000_000, 1, 1_000_000));
     expect(state.role).toMatchObject({ progress: { b: { matchIndex: 2, nextIndex: 3 } } });
   });
 
-  it('never commits an entry of an earlier term by counting (5.4.2)', () => {
+  it('never commits an entry of an earlier term by counting replicas (5.4.2)', () => {
     const state = lead(server({ currentTerm: 2, terms: [1, 2] }));
     for (const from of ['b', 'c', 'd', 'e']) deliver(state, from, accepted(3, 2));
     expect(state.commitIndex).toBe(0);

@@ -8,24 +8,28 @@ import { sendSnapshot } from './snapshots.js';
 import type { LeaderRole, Progress, RaftState } from './state.js';
 import { appendToLog, type Step, send } from './step.js';
 
-/** Puts entries into the leader's own log; `replicate` sends them. */
+/** Appends entries to the leader's own log. Call `replicate` to send them. */
 export function appendAsLeader(step: Step, leader: LeaderRole, entries: readonly logs.LogEntry[]): void {
   for (const entry of entries) leader.uncommittedBytes += logs.entryBytes(entry);
   appendToLog(step, entries);
 }
 
-/** Sends every follower the entries it may be sent now. */
+/** Sends each follower as many new entries as flow control allows. */
 export function replicate(step: Step, leader: LeaderRole): void {
   for (const node of leader.others) replicateTo(step, leader, node);
 }
 
-/** Sends to the members of the configuration in force, and to servers that are `leaving` until they may know that they have left. */
+/**
+ * Updates the leader's replication targets to the members of the current configuration, plus the `leaving`
+ * servers that have yet to learn of their removal.
+ */
 export function followConfiguration(step: Step, leader: LeaderRole, leaving: readonly NodeId[] = []): void {
   const { state, now } = step;
   const members = othersOf(state.configuration, state.self);
   leader.others = [...new Set([...members, ...leaving])];
   for (const node of leader.others) {
-    // Any tab may name a voter, `constructor` too: every object has something under that name.
+    // Use `Object.hasOwn`, because a node id could be the name of an inherited property such as
+    // `constructor`.
     if (!Object.hasOwn(leader.progress, node))
       leader.progress[node] = createProgress(logs.lastIndex(state.log) + 1, now);
   }
@@ -35,8 +39,8 @@ export function followConfiguration(step: Step, leader: LeaderRole, leaving: rea
 }
 
 /**
- * Sends a follower as many entries as its window has room for: several messages one after the other without waiting
- * (dissertation 10.2.2), or a single probe while it is not known where the logs meet.
+ * Sends entries to a follower until its window is full. Messages are pipelined (dissertation 10.2.2), except
+ * in probe mode, which sends one at a time.
  */
 export function replicateTo(step: Step, leader: LeaderRole, node: NodeId): void {
   const { state } = step;
@@ -49,7 +53,10 @@ export function replicateTo(step: Step, leader: LeaderRole, node: NodeId): void 
   }
 }
 
-/** Bounded by what is on its way, not by what goes next: one message may always be. */
+/**
+ * Returns whether the in-flight limits are reached. The next message's size is ignored, so that one message
+ * can always be sent.
+ */
 function isWindowFull({ options }: RaftState, { inflight, inflightBytes }: Progress): boolean {
   return inflight.length >= options.inflightMessagesMax || inflightBytes >= options.inflightBytesMax;
 }
@@ -73,14 +80,18 @@ function sendEntries(step: Step, leader: LeaderRole, node: NodeId, progress: Pro
   progress.inflightBytes += bytes;
 }
 
-/** An AppendEntries without entries: keeps followers from elections, carries commit index and round, finds what was lost. */
+/**
+ * Sends an empty AppendEntries. It prevents elections, carries the commit index and the round, and detects
+ * lost entries.
+ */
 export function sendHeartbeat(step: Step, leader: LeaderRole, node: NodeId): void {
   sendAppend(step, leader, node, askedIndex(step.state, progressOf(leader, node)), []);
 }
 
 /**
- * Section 5.2: heartbeats are for idle periods. A follower that was sent something within half an interval needs none, unless its
- * echo is to renew a lease. So two messages are never further apart than one and a half intervals.
+ * Returns whether a follower needs a heartbeat (section 5.2). It needs none if it was sent a message within
+ * half an interval, unless a lease must be renewed. The gap between messages is therefore at most 1.5
+ * intervals.
  */
 export function needsHeartbeat(step: Step, leader: LeaderRole, node: NodeId): boolean {
   const { options } = step.state;
@@ -88,7 +99,10 @@ export function needsHeartbeat(step: Step, leader: LeaderRole, node: NodeId): bo
   return options.leaseReads || mode !== 'replicate' || step.now - sentAt >= options.heartbeatMs / 2;
 }
 
-/** The index that a heartbeat asks about: the log's offset at least, since no earlier entry's term is known. */
+/**
+ * Returns the `prevLogIndex` for a heartbeat. It is at least the log's offset, because earlier terms are
+ * unknown.
+ */
 function askedIndex({ log }: RaftState, progress: Progress): Index {
   return Math.max(progress.nextIndex - 1, log.offset);
 }
@@ -102,7 +116,7 @@ function sendAppend(
 ): void {
   const { state } = step;
   const prevLogTerm = logs.termAt(state.log, prevLogIndex);
-  assert(prevLogTerm !== null, 'a leader asks only about entries whose term it knows');
+  assert(prevLogTerm !== null, 'the leader knows the term at prevLogIndex');
   const { currentTerm: term, commitIndex: leaderCommit } = state;
   const progress = progressOf(leader, node);
   progress.commitSent = leaderCommit;
@@ -119,9 +133,9 @@ function sendAppend(
   });
 }
 
-/** The follower's log agrees up to matchIndex, durably. */
+/** Records that a follower's durable log matches the leader's up to `matchIndex`. */
 export function onMatch(state: RaftState, progress: Progress, matchIndex: Index): void {
-  // Only a liar matches more than the leader has; its claim must not bring down who hears it.
+  // Only a Byzantine follower can claim more entries than the leader has. Ignore it instead of crashing.
   if (matchIndex > logs.lastIndex(state.log)) return;
   progress.matchIndex = Math.max(progress.matchIndex, matchIndex);
   progress.nextIndex = Math.max(progress.nextIndex, progress.matchIndex + 1);
@@ -132,21 +146,21 @@ export function onMatch(state: RaftState, progress: Progress, matchIndex: Index)
     progress.inflightBytes -= bytes;
   }
   progress.inflight.splice(0, arrived);
-  // While a snapshot is on its way, a heartbeat's answer ends the wait only where it makes the snapshot needless.
+  // Leave snapshot mode only if this response shows that the follower no longer needs the snapshot.
   if (progress.mode !== 'snapshot' || progress.nextIndex > state.log.offset) becomeReplicate(progress);
 }
 
 /**
- * The log differs, or ends before prevLogIndex. Answers false for late and repeated rejections, which say nothing new.
- * With the hint of section 5.3 each round trip passes over a whole term.
+ * Moves `nextIndex` back after a rejected AppendEntries, skipping a whole term per round trip (section 5.3).
+ * Returns false for a stale or duplicate rejection.
  */
 export function onRejected(state: RaftState, progress: Progress, message: AppendEntriesRejected): boolean {
   const { prevLogIndex, conflictTerm, conflictIndex } = message;
   if (progress.mode === 'snapshot' || prevLogIndex > logs.lastIndex(state.log)) return false;
-  // The log may have been compacted since it asked: what the follower lacked then it lacks still.
+  // The log may have been compacted since the request was sent, but the rejection still applies.
   const isAsked = prevLogIndex >= progress.nextIndex - 1 && prevLogIndex <= askedIndex(state, progress);
   if (!isAsked && (progress.mode === 'probe' || prevLogIndex <= progress.matchIndex)) return false;
-  // The follower had acknowledged this entry, and lacks it now: its disk has broken its word, so nothing it said still counts.
+  // The follower has lost an entry that it had acknowledged, so discard all its earlier acknowledgements.
   if (prevLogIndex <= progress.matchIndex) progress.matchIndex = 0;
   const lastOfTerm =
     conflictTerm === null ? null : logs.lastIndexOfTerm(state.log, conflictTerm, prevLogIndex);
@@ -156,8 +170,8 @@ export function onRejected(state: RaftState, progress: Progress, message: Append
 }
 
 /**
- * Before a heartbeat: a follower that has answered nothing for a while may have lost what is on its way. Entries go again
- * only after its next answer, so that a dead one is sent no more than heartbeats.
+ * Pauses replication to a follower that has stopped responding and may have lost the in-flight entries. It
+ * receives only heartbeats until it responds again.
  */
 export function noticeSilence({ now, state }: Step, progress: Progress): void {
   const { mode, installBy, heardAt } = progress;

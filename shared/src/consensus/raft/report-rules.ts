@@ -3,7 +3,10 @@ import { rules } from './rules.js';
 
 const rule = (name: string) => ruleNamed(rules, name);
 
-/** The rules that roles, votes and digests can show to be broken. A vote and a term bind for sure within a life. */
+/**
+ * The Raft invariants that can be checked from the roles, votes and digests in traces. Votes and terms are
+ * compared only within an incarnation.
+ */
 export const reportRules: readonly ReportRule[] = [
   { ...rule('election-safety'), kind: 'leads', role: 'leader', seconds: 'second-leader' },
   { ...rule('one-vote-a-term'), kind: 'votes', note: 'vote-granted' },

@@ -2,23 +2,29 @@ import { answerAllRetry, type ClientResponse, type ControlRefusal, respond } fro
 import type { ControlAsker, LeaderRole } from './state.js';
 import type { Step } from './step.js';
 
-/** A deposed leader sends all clients that wait to the next one, administrators too; who wanted another leader may have it now. */
+/**
+ * Asks the waiting clients and administrators to retry when the leader steps down. The response to a
+ * leadership transfer is deferred until the new leader is known.
+ */
 export function dismissAll(step: Step, leader: LeaderRole): void {
   step.state.handing = leader.transfer;
   answerAllRetry(step, leader, leader.change?.askers);
 }
 
-/** It is known who leads after a transfer. Who is told only to ask again, and finds that somebody else wants another leader, could go on for ever. */
+/**
+ * Responds to a leadership transfer request once the new leader is known. Without a definite `done`, two
+ * administrators with different targets could retry for ever.
+ */
 export function answerHanding(step: Step): void {
   const { handing, leader } = step.state;
   step.state.handing = null;
   if (handing !== null) answerControl(step, handing.askers, handing.to === leader ? 'done' : 'retry');
 }
 
-/** Administrators who wait for one change at a time; more are told to come again. */
+/** Maximum number of requests that may wait for the same change. Further requests get a `busy` response. */
 const askersMax = 64;
 
-/** Adds an administrator who asks for a change that is under way already. Answers false when there are too many. */
+/** Adds a requester to a change that is already in progress. Returns false if there are too many. */
 export function addAsker(askers: ControlAsker[], asker: ControlAsker): boolean {
   if (askers.some(({ client, request }) => client === asker.client && request === asker.request)) return true;
   if (askers.length >= askersMax) return false;

@@ -3,30 +3,30 @@ import { rulesOf } from '../../core/index.js';
 const sentences = {
   'election-safety': 'At most one leader is elected in a term.',
   'election-needs-quorum':
-    'A server leads only with the durable votes of a quorum: while two configurations overlap, of both.',
-  'one-vote-a-term': 'A server votes for at most one candidate in a term, across its crashes too.',
+    'A server becomes leader only with the durable votes of a quorum, which in a joint configuration means both majorities.',
+  'one-vote-a-term': 'A server votes for at most one candidate in a term, even across crashes.',
   'vote-for-newer-logs':
-    'A server votes for nobody whose log ends in an earlier term than its own, or in the same and sooner.',
-  'leader-append-only': 'A leader never overwrites or drops entries of its own log.',
-  'log-matching': 'Two logs that hold an entry of the same index and term are equal up to it.',
-  'leader-completeness': 'What was committed is in the log of every leader of a later term.',
+    'A server never votes for a candidate whose log is less up to date than its own.',
+  'leader-append-only': 'A leader never overwrites or deletes entries in its own log.',
+  'log-matching': 'If two logs contain an entry with the same index and term, they are identical up to that entry.',
+  'leader-completeness': 'A committed entry is in the log of every leader of a later term.',
   'state-machine-safety':
-    'No two servers apply different commands at the same index, and none leaves one out.',
+    'No two servers apply different commands at the same index, and no server skips an index.',
   'commit-needs-quorum':
-    'Only what a quorum holds durably is committed, learners not counted, and by counting only entries of the own term.',
+    'An entry is committed only when it is durable on a quorum of voters. A leader counts replicas only for entries of its own term.',
   'configuration-in-force':
-    'A server goes by the newest configuration of its log, committed or not, and its snapshots carry the one of their index.',
-  'one-change-at-a-time': 'A leader enters a configuration only once the one before it is committed.',
+    'A server uses the latest configuration in its log, committed or not. A snapshot contains the configuration at its index.',
+  'one-change-at-a-time': 'A leader appends a configuration only after the previous one is committed.',
   'change-needs-own-commit':
-    'A leader changes the configuration only once an entry of its own term is committed.',
+    'A leader changes the configuration only after it has committed an entry of its own term.',
   'joint-first':
-    'Voters change only through a configuration that needs a majority of the old and of the new.',
-  'promise-needs-disk': 'No server says under a term, a vote or an index what its disk does not hold yet.',
+    'Voters change only through a joint configuration, which needs majorities of both the old and the new voters.',
+  'promise-needs-disk': 'A server sends a term, a vote or an acknowledgement only after it is on disk.',
   'index-order': 'snapshot <= applied <= committed <= last, at every server.',
-  'term-never-back': 'A server never returns to an earlier term, across its crashes too.',
-  'commit-never-back': 'Committed and applied never go back within one life of a server.',
+  'term-never-back': 'The term of a server never decreases, even across crashes.',
+  'commit-never-back': 'The commit index and the applied index never decrease within an incarnation.',
 } as const;
 export type RuleName = keyof typeof sentences;
 
-/** Section 5's properties (Figure 3), and those of an implementation. */
+/** Raft's invariants: the safety properties of Figure 3, and further checks on the implementation. */
 export const rules = rulesOf(sentences);

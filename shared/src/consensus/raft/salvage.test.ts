@@ -26,20 +26,20 @@ const survivor: DiskImage = {
   snapshot,
 };
 
-/** The only voter of a new run, started on `disk`. */
+/** Starts the only voter of a new run from `disk`. */
 function alone(disk: DiskImage): RaftState {
   const state = server({ voters: ['a'] });
   step(state, { type: 'start', now: nowMs, disk });
   return state;
 }
 
-describe('starting anew from a surviving log', () => {
-  it('says how far the log goes, and how far it was committed for certain', () => {
+describe('unsafe recovery from a surviving log', () => {
+  it('reports the last index, the last term and the highest index known to be committed', () => {
     expect(salvage(survivor, 'a')).toMatchObject({ lastIndex: 7, lastReign: 5, committedIndex: 5 });
     expect(salvage(emptyDisk, 'a')).toMatchObject({ lastIndex: 0, lastReign: 0, committedIndex: 0 });
   });
 
-  it('keeps every entry in its place, and nobody of the old configurations, joint ones included', () => {
+  it('keeps all indexes and replaces old configurations with no-ops', () => {
     const state = alone(salvage(survivor, 'a').image);
     expect(state.configuration).toEqual(configurationOf(['a']));
     expect(state.log.entries).toEqual([
@@ -51,7 +51,7 @@ describe('starting anew from a surviving log', () => {
     expect(state).toMatchObject({ currentTerm: 7, votedFor: null, commitIndex: 5, log: { offset: 3 } });
   });
 
-  it('the survivor leads by its own vote, and commits all that it has', () => {
+  it('lets the survivor elect itself and commit its whole log', () => {
     const state = alone(salvage(survivor, 'a').image);
     timeout(state, 'election');
     persisted(state, state.durability.lastWrite);
@@ -61,12 +61,12 @@ describe('starting anew from a surviving log', () => {
     expect(commits.map(({ index }) => index)).toEqual([6, 7, 8]);
   });
 
-  it('a term that its log is ahead of is raised: entries of the new run are newer than all of these', () => {
+  it('raises the current term to the last term in the log', () => {
     const disk = { ...survivor, values: {} };
     expect(salvage(disk, 'a').image.values).toEqual({ hardState: { currentTerm: 5, votedFor: null } });
   });
 
-  it('changes nothing of what it was given, and refuses what Raft never wrote', () => {
+  it('leaves its input unchanged, and throws on invalid disk contents', () => {
     const before = structuredClone(survivor);
     salvage(survivor, 'a');
     expect(survivor).toEqual(before);

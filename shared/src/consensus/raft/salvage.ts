@@ -8,13 +8,12 @@ import type { SnapshotMeta } from './state.js';
 import { hardStateKey } from './step.js';
 
 /**
- * Beyond the paper, and outside its guarantees: the log of a server whose quorum has gone for good, as the beginning of a
- * new run in which it votes alone. Log and snapshot stay as they are but for the configurations in them, which named
- * servers that will never answer again; their entries become no-ops, so that every index stays what it was. The term stays
- * as well, since entries of the new run must not seem older than those that they follow; its vote is of no use any more.
+ * Converts a server's disk into the start of a new single-voter run after its quorum is permanently lost.
+ * This is outside the paper and its guarantees. Configuration entries become no-ops, so indexes are
+ * preserved. The term is kept, so that new entries do not look older, and the vote is cleared.
  *
- * Others join by a change of voters: were they voters from the start, with empty logs, a majority of them could elect a
- * leader without any of this. Throws when the disk holds what Raft never wrote.
+ * Other servers must join by reconfiguration. As initial voters with empty logs, they could elect a leader
+ * that lacks the recovered data. Throws if the disk does not contain valid Raft state.
  */
 export function salvage(disk: DiskImage, self: NodeId): Salvaged {
   const { hardState, snapshot, log } = readDisk(disk);

@@ -17,7 +17,7 @@ const append = (term: number, ...entries: Extract<RaftMessage, { type: 'appendEn
 const said = (message: RaftMessage, self = 'a') =>
   sayings(message, self).map(({ slot, what }) => [slot, what()]);
 
-it('a leader says of each index of its own term one entry, and of those of earlier terms nothing of its own', () => {
+it('AppendEntries yields one claim per entry of the leader’s own term, and none for older entries', () => {
   const both = said(append(3, command(2, 1), command(3, 2)));
   expect(both.map(([slot]) => slot)).toEqual(['entry 3/6']);
   expect(said(append(3, command(3, 1), command(3, 2)))[1]).toEqual(both[0]);
@@ -25,7 +25,7 @@ it('a leader says of each index of its own term one entry, and of those of earli
   expect(said(append(3, command(2, 1), { term: 3, kind: 'noop' }))).not.toEqual(both);
 });
 
-it('a voter gives one candidate a term its vote; a refusal, or a pre-vote, is no promise', () => {
+it('a granted vote yields a claim, but a rejection or a pre-vote does not', () => {
   expect(said({ type: 'requestVoteResponse', term: 3, voteGranted: true }, 'b')).toEqual([['vote 3', 'b']]);
   expect(said({ type: 'requestVoteResponse', term: 3, voteGranted: false })).toEqual([]);
   expect(said({ type: 'requestPreVoteResponse', term: 3, requestTerm: 3, voteGranted: true })).toEqual([]);

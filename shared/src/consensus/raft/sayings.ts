@@ -5,12 +5,13 @@ import { encodeCanonical } from '../../wire/index.js';
 import type { LogEntry } from './log.js';
 import type { RaftMessage } from './messages.js';
 
-/** Enough to tell entries apart. */
+/** Length of an entry's digest in bytes, which is enough to distinguish entries. */
 const digestBytes = 8;
 
 /**
- * What a server may say to nobody otherwise (figure 2): a leader gives each index of its term one entry (leader append-only, election
- * safety), and whoever votes has one vote a term. Entries of earlier terms are not the sender's own.
+ * Extracts the claims that a correct Raft server never contradicts (Figure 2): a leader has one entry per
+ * index in its term, and a voter has one vote per term. Entries from earlier terms are skipped, because the
+ * sender did not create them.
  */
 export function sayings(message: RaftMessage, self: NodeId): readonly SayingLater[] {
   switch (message.type) {

@@ -5,20 +5,20 @@ import type { RaftMessage } from './messages.js';
 import type { SnapshotMeta } from './state.js';
 
 /**
- * The configurations of one node's log, told by what it writes and by nothing that it believes of itself: the checker
- * counts quorums of its own by them.
+ * The configurations in one node's log, reconstructed from its disk writes. The invariant checker uses it to
+ * count quorums without trusting the node's own state.
  */
 export type SeenConfigurations = {
-  /** Oldest first; never empty. */
+  /** The configurations, oldest first. The list is never empty. */
   entered: ConfigurationAt[];
-  /** A snapshot that is being installed. */
+  /** The snapshot that is being installed, if any. */
   installing: { readonly base: ConfigurationAt; readonly index: Index; readonly keepSuffix: boolean } | null;
 };
 
-/** A configuration that a node has put into its log, and the one that it found there. */
+/** A configuration that a node has just appended, and the one that preceded it. */
 export type EnteredNow = { readonly before: ConfigurationAt; readonly now: ConfigurationAt };
 
-/** Configurations behind a snapshot, of which a log may have several; more are forgotten from the front. */
+/** Maximum number of configurations tracked per node. The oldest is dropped first. */
 const enteredMax = 64;
 
 export function createSeen(voters: readonly NodeId[]): SeenConfigurations {
@@ -33,12 +33,12 @@ export function newestSeen(seen: SeenConfigurations): ConfigurationAt {
   return seen.entered.at(-1) ?? { term: 0, index: 0, configuration: stable([]) };
 }
 
-/** The newest up to `index`; null for one that is forgotten. */
+/** Returns the latest configuration at or before `index`, or null if it is no longer tracked. */
 export function seenAt(seen: SeenConfigurations, index: Index): ConfigurationAt | null {
   return seen.entered.findLast((entered) => entered.index <= index) ?? null;
 }
 
-/** Follows one step. Answers with the configurations that it put into the log. */
+/** Updates the tracker with one step, and returns the configurations that the step appended. */
 export function followStep(
   seen: SeenConfigurations,
   voters: readonly NodeId[],
@@ -105,12 +105,15 @@ function installed(seen: SeenConfigurations): void {
   seen.installing = null;
 }
 
-/** Counted here anew, on purpose: a quorum that the code under test counts wrongly must not pass. */
+/**
+ * Returns whether the matching nodes form a quorum. It deliberately duplicates `isQuorum`, so that the
+ * checker can find bugs in that function.
+ */
 export function holdsQuorum({ voters, incoming }: Configuration, holds: (node: NodeId) => boolean): boolean {
   return [voters, incoming ?? voters].every((side) => side.filter(holds).length >= majority(side.length));
 }
 
-/** Whether one may follow the other: voters change only through a configuration that needs both majorities. */
+/** Returns whether `next` may follow `before`. Voters may change only through a joint configuration. */
 export function isNextOf(before: Configuration, next: Configuration): boolean {
   if (before.incoming === null) return sameNodes(before.voters, next.voters);
   return next.incoming === null && sameNodes(before.incoming, next.voters);
@@ -122,7 +125,10 @@ export function sameConfiguration(a: Configuration, b: Configuration): boolean {
   return sameIncoming && sameNodes(a.voters, b.voters) && sameNodes(a.learners, b.learners);
 }
 
-/** In whatever order; asked after each step, nearly always of lists in one order. */
+/**
+ * Compares two node lists in any order. It runs after every step, so lists in the same order take a fast
+ * path.
+ */
 function sameNodes(a: readonly NodeId[], b: readonly NodeId[]): boolean {
   if (a.length !== b.length) return false;
   return a.every((node, i) => node === b[i]) || [...a].sort().join(' ') === [...b].sort().join(' ');

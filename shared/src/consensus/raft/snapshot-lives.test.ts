@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { TestCluster, without } from './testing/index.js';
 
-/** Three servers; s3 was away while s1 compacted far beyond what s3 holds. */
+/** Creates three servers in which s1 has compacted far beyond the log of s3, which was unreachable. */
 function behind(): TestCluster {
   const cluster = new TestCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
   cluster.elect('s1');
@@ -13,19 +13,19 @@ function behind(): TestCluster {
   return cluster;
 }
 
-/** Delivers all but writes nothing at s3 until that has received a snapshot. */
+/** Delivers messages until s3 has received a snapshot, without completing any of its disk writes. */
 function receiveSnapshot(cluster: TestCluster): void {
   cluster.fire('s1', 'heartbeat');
   while (cluster.state('s3').installing === null) {
     const [flight] = cluster.flights;
-    if (flight === undefined) throw new Error('no snapshot comes');
+    if (flight === undefined) throw new Error('s3 received no snapshot');
     cluster.deliver(flight);
     for (const id of ['s1', 's2']) cluster.flush(id);
   }
 }
 
-describe('snapshots among crashes and changes of leader', () => {
-  it('leadership may go to a server that needs a snapshot first', () => {
+describe('snapshots with crashes and leader changes', () => {
+  it('transfers leadership to a server that first needs a snapshot', () => {
     const cluster = behind();
     const transfer = cluster.transfer('s1', 's3');
     cluster.pass(250);
@@ -34,7 +34,7 @@ describe('snapshots among crashes and changes of leader', () => {
     expect(cluster.state('s3').commitIndex).toBe(32);
   });
 
-  it('a follower is sent one though the log is compacted further while it answers', () => {
+  it('sends a snapshot even if the log is compacted further while the follower’s rejection is in flight', () => {
     const cluster = behind();
     for (const type of ['peerDown', 'peerUp'] as const) cluster.step('s1', { type, peer: 's3' });
     cluster.fire('s1', 'heartbeat');
@@ -50,7 +50,7 @@ describe('snapshots among crashes and changes of leader', () => {
     expect(cluster.notes.filter(({ code }) => code === 'snapshot-sent')).toHaveLength(1);
   });
 
-  it('a crash between receiving one and having it on disk costs only another transfer', () => {
+  it('resends a snapshot to a follower that crashed before persisting it', () => {
     const cluster = behind();
     receiveSnapshot(cluster);
     cluster.crash('s3');
@@ -61,7 +61,7 @@ describe('snapshots among crashes and changes of leader', () => {
     expect(cluster.state('s3').commitIndex).toBe(31);
   });
 
-  it('whoever leads when it is installed hears of it, and goes on with entries', () => {
+  it('reports an installed snapshot to the new leader, which continues with entries', () => {
     const cluster = behind();
     receiveSnapshot(cluster);
     cluster.crash('s1');
@@ -71,7 +71,7 @@ describe('snapshots among crashes and changes of leader', () => {
     expect(cluster.notes.filter(({ code }) => code === 'snapshot-sent')).toHaveLength(1);
   });
 
-  it('a cluster that holds nothing but snapshots restarts with all of it, and goes on', () => {
+  it('restarts and makes progress when all logs are fully compacted', () => {
     const cluster = new TestCluster(3, { snapshotEveryEntries: 1, snapshotTrailingEntries: 0 });
     cluster.elect('s1');
     for (let i = 0; i < 5; i++) {

@@ -55,7 +55,7 @@ describe('taking snapshots (section 7)', () => {
     return { state, effects: step(state, { type: 'executed', now: nowMs, outcomes, digest: '' }) };
   };
 
-  it('takes one of what is applied once enough has been added, and keeps a margin of entries for slow followers', () => {
+  it('takes a snapshot after enough applied entries and retains trailing entries', () => {
     const { state, effects } = applied({ snapshotEveryEntries: 4, snapshotTrailingEntries: 2 });
     const meta = {
       lastIncludedTerm: 2,
@@ -68,25 +68,25 @@ describe('taking snapshots (section 7)', () => {
     ]);
     expect(state.log.offset).toBe(0);
     step(state, { type: 'snapshotTaken', now: nowMs, index: 4 });
-    expect(state.log).toMatchObject({ offset: 2, covered: { term: 1 }, runs: [[3, 2]] });
+    expect(state.log).toMatchObject({ offset: 2, offsetPosition: { term: 1 }, epochRuns: [[3, 2]] });
     expect(state.snapshot).toEqual({ index: 4, meta });
   });
 
-  it('takes none while one is being written', () => {
+  it('takes no snapshot while another is being written', () => {
     const { state } = applied({ snapshotEveryEntries: 1 });
     expect(state.taking).not.toBeNull();
     const outcomes = [{ index: 4, result: new Uint8Array() }];
     expect(step(state, { type: 'executed', now: nowMs, outcomes, digest: '' })).toEqual([]);
     expect(() => step(state, { type: 'executed', now: nowMs, outcomes: [], digest: '' })).toThrow(
-      'executes what it was given',
+      'contains at least one result',
     );
   });
 
-  it('takes none before', () => {
+  it('takes no snapshot before the threshold is reached', () => {
     expect(applied({ snapshotEveryEntries: 5 }).effects).toEqual([]);
   });
 
-  it('takes none while entries that it was given are still being applied', () => {
+  it('takes no snapshot while committed entries are still being applied', () => {
     const state = server({ currentTerm: 2, terms: [1, 1, 2] }, { snapshotEveryEntries: 1 });
     deliver(state, 'b', {
       type: 'appendEntries',
@@ -112,7 +112,7 @@ describe('installing snapshots (Figure 13)', () => {
     expect(state.role.name).toBe('pre-candidate');
   });
 
-  it('a log that does not reach it is replaced, and the leader hears of it when it is durable', () => {
+  it('replaces a shorter log and responds to the leader once the snapshot is durable', () => {
     const state = server({ currentTerm: 3, terms: [1, 1] });
     expect(acts(arrive(state, install(9, 3)))).toEqual([
       { type: 'setTimer', timer: 'election', afterMs: 150 },
@@ -130,34 +130,34 @@ describe('installing snapshots (Figure 13)', () => {
     expect(state).toMatchObject({
       commitIndex: 9,
       appliedIndex: 9,
-      handedIndex: 9,
+      dispatchedIndex: 9,
       log: { offset: 9, entries: [] },
     });
   });
 
-  it('"if existing log entry has same index and term as snapshot’s last included entry, retain log entries following it"', () => {
+  it('retains later entries if the log contains the snapshot’s last included entry', () => {
     const state = server({ currentTerm: 3, terms: [1, 2, 3, 3] });
     expect(arrive(state, install(2, 2)).find(({ type }) => type === 'installSnapshot')).toMatchObject({
       ops: [{ kind: 'compactTo', index: 2 }],
     });
     installed(state, 2);
-    expect(state.log).toMatchObject({ offset: 2, covered: { term: 2 }, entries: [command(3), command(3)] });
+    expect(state.log).toMatchObject({ offset: 2, offsetPosition: { term: 2 }, entries: [command(3), command(3)] });
     expect(state.durability.durableIndex).toBe(4);
   });
 
-  it('a server without a log has nothing to drop', () => {
+  it('writes no log operations if the log is empty', () => {
     const effects = arrive(server({ currentTerm: 3 }), install(2, 2));
     expect(effects.find(({ type }) => type === 'installSnapshot')).toMatchObject({ ops: [] });
   });
 
-  it('a log that disagrees with it is dropped whole', () => {
+  it('discards the whole log if it conflicts with the snapshot', () => {
     const state = server({ currentTerm: 3, terms: [1, 1, 1, 1] });
     arrive(state, install(2, 2));
     installed(state, 2);
-    expect(state.log).toMatchObject({ offset: 2, covered: { term: 2 }, entries: [], runs: [] });
+    expect(state.log).toMatchObject({ offset: 2, offsetPosition: { term: 2 }, entries: [], epochRuns: [] });
   });
 
-  it('a stale snapshot, of what is committed already, is discarded and answered with what is held', () => {
+  it('discards a snapshot of already committed entries and responds with its match index', () => {
     const state = server({ currentTerm: 3, terms: [1, 2, 3] });
     deliver(state, 'b', {
       type: 'appendEntries',
@@ -174,7 +174,7 @@ describe('installing snapshots (Figure 13)', () => {
     expect(state.installing).toBeNull();
   });
 
-  it('a stale one is answered with what the disk holds, not with all that is committed', () => {
+  it('acknowledges only durable entries in response to a stale snapshot', () => {
     const state = server({ currentTerm: 3, terms: [1] });
     deliver(state, 'b', {
       type: 'appendEntries',
@@ -194,7 +194,7 @@ describe('installing snapshots (Figure 13)', () => {
     ]);
   });
 
-  it('none of its own is taken meanwhile, and nobody is told while no leader is known', () => {
+  it('takes no snapshot during an installation, and sends no response if no leader is known', () => {
     const state = server({ currentTerm: 3, terms: [1, 1] }, { snapshotEveryEntries: 2 });
     const message = { type: 'appendEntries', term: 3, prevLogIndex: 2, prevLogTerm: 1, entries: [] } as const;
     deliver(state, 'b', { ...message, leaderCommit: 2, round: 0 });
@@ -205,14 +205,14 @@ describe('installing snapshots (Figure 13)', () => {
     expect(installed(state, 9)).toEqual([]);
   });
 
-  it('a snapshot of a leader of an earlier term is discarded', () => {
+  it('rejects a snapshot from an earlier term', () => {
     const state = server({ currentTerm: 4, terms: [1] });
     expect(acts(arrive(state, install(9, 3)))).toEqual([
       { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 4, matchIndex: 0 } },
     ]);
   });
 
-  it('one that comes while its own is being written is installed behind it, and answered', () => {
+  it('installs a snapshot that arrives while its own snapshot is being written', () => {
     const state = server({ currentTerm: 3, terms: [1, 1, 2] }, { snapshotEveryEntries: 2 });
     deliver(state, 'b', {
       type: 'appendEntries',
@@ -234,7 +234,7 @@ describe('installing snapshots (Figure 13)', () => {
     expect(state).toMatchObject({ taking: null, snapshot: { index: 9 }, log: { offset: 9 } });
   });
 
-  it('one of a later leader that comes meanwhile is dropped, and that leader hears where this server stands', () => {
+  it('drops a second snapshot during an installation and reports the first to the new leader', () => {
     const state = server({ currentTerm: 3 });
     arrive(state, install(9, 3));
     const late = {
@@ -250,7 +250,7 @@ describe('installing snapshots (Figure 13)', () => {
     ]);
   });
 
-  it('a damaged one changes nothing, and the next may come', () => {
+  it('keeps its state when a snapshot is corrupt, and accepts the next one', () => {
     const state = server({ currentTerm: 3, terms: [1, 1] });
     arrive(state, install(9, 3));
     step(state, { type: 'snapshotRejected', now: nowMs, reason: 'digest' });
@@ -258,7 +258,7 @@ describe('installing snapshots (Figure 13)', () => {
     expect(arrive(state, install(9, 3)).some(({ type }) => type === 'installSnapshot')).toBe(true);
   });
 
-  it('while it is being installed the log is left alone, and no election is started', () => {
+  it('rejects entries and starts no election during an installation', () => {
     const state = server({ currentTerm: 3, terms: [1, 1] });
     arrive(state, install(9, 3));
     const message = {
@@ -277,9 +277,9 @@ describe('installing snapshots (Figure 13)', () => {
   });
 });
 
-describe('a follower behind the leader’s log', () => {
+describe('a follower that needs compacted entries', () => {
   const options = { snapshotEveryEntries: 10, snapshotTrailingEntries: 2, checkQuorum: false };
-  /** s3 is away while s1 commits and compacts far beyond what s3 holds. */
+  /** Creates a cluster in which s1 has compacted far beyond the log of s3, which was unreachable. */
   const behind = () => {
     const cluster = new TestCluster(3, options);
     cluster.elect('s1');
@@ -289,14 +289,14 @@ describe('a follower behind the leader’s log', () => {
       cluster.settle(away);
     }
     expect(cluster.state('s1').log.offset).toBeGreaterThan(10);
-    // Who was just sent something is sent no heartbeat.
+    // Advance the clock, because a follower that was just sent a message gets no heartbeat.
     cluster.nowMs += cluster.options.heartbeatMs;
     return cluster;
   };
   const sentCount = (cluster: TestCluster) =>
     cluster.notes.filter(({ code }) => code === 'snapshot-sent').length;
 
-  it('gets the snapshot once, then entries, and ends up with all of it', () => {
+  it('catches up with one snapshot followed by entries', () => {
     const cluster = behind();
     cluster.fire('s1', 'heartbeat');
     cluster.settle();
@@ -307,7 +307,7 @@ describe('a follower behind the leader’s log', () => {
     expect(cluster.state('s3').commitIndex).toBe(cluster.state('s1').commitIndex);
   });
 
-  it('is sent it again when it was lost', () => {
+  it('receives the snapshot again if the transfer fails', () => {
     const cluster = behind();
     for (let i = 0; i < 2; i++) {
       cluster.fire('s1', 'heartbeat');
@@ -319,7 +319,7 @@ describe('a follower behind the leader’s log', () => {
     expect(cluster.state('s3').commitIndex).toBe(cluster.state('s1').commitIndex);
   });
 
-  it('is sent one snapshot at a time, however often it is heard meanwhile', () => {
+  it('is sent only one snapshot at a time, however often it responds', () => {
     const cluster = behind();
     const stuck = ({ message }: { message: { type: string } }) => message.type !== 'installSnapshot';
     cluster.fire('s1', 'heartbeat');
@@ -339,7 +339,7 @@ describe('a follower behind the leader’s log', () => {
     expect(sentCount(cluster)).toBe(1);
   });
 
-  it('is not sent it again by a new link while the host goes on with it', () => {
+  it('is not sent a second snapshot when its link reconnects during the transfer', () => {
     const state = cluster3Leader(false);
     const rejection = { type: 'appendEntriesResponse', success: false, term: 3, round: 0 } as const;
     for (const type of ['peerDown', 'peerUp'] as const) step(state, { type, now: nowMs, peer: 'b' });
@@ -348,7 +348,7 @@ describe('a follower behind the leader’s log', () => {
     expect(modeOf(state)).toBe('snapshot');
   });
 
-  it('is waited for until an answer shows that it needs the snapshot no more', () => {
+  it('stays in snapshot mode until a response shows that it no longer needs the snapshot', () => {
     const state = cluster3Leader(false);
     const answer = (to: RaftState, matchIndex: number) =>
       deliver(to, 'b', { type: 'appendEntriesResponse', success: true, term: 3, matchIndex, round: 0 });
@@ -356,13 +356,13 @@ describe('a follower behind the leader’s log', () => {
     expect(modeOf(state)).toBe('snapshot');
     answer(state, 5);
     expect(modeOf(state)).toBe('replicate');
-    // Where none is on its way the same answer asks for one.
+    // With no transfer in progress, the same response triggers a snapshot.
     const anew = cluster3Leader();
     step(anew, { type: 'peerDown', now: nowMs, peer: 'b' });
     expect(answer(anew, 4)).toContainEqual(expect.objectContaining({ type: 'sendSnapshot', to: 'b' }));
   });
 
-  it('is probed anew when it has received a snapshot and never says that it has installed it', () => {
+  it('is probed again if it never confirms installing a received snapshot', () => {
     const state = cluster3Leader();
     const before = sent(timeout(state, 'heartbeat', nowMs + 1_999)).find(({ to }) => to === 'b');
     expect(before?.message).toMatchObject({ type: 'appendEntries', prevLogIndex: 5 });
@@ -372,7 +372,10 @@ describe('a follower behind the leader’s log', () => {
   });
 });
 
-/** Leads with a log that begins behind 5; `b` has received its snapshot at `nowMs`. */
+/**
+ * Creates a leader whose log is compacted up to index 5. If `isSent`, `b` has received its snapshot at
+ * `nowMs`.
+ */
 function cluster3Leader(isSent = true): RaftState {
   const state = raftServer.create({
     self: 'a',
@@ -422,7 +425,7 @@ function modeOf(state: RaftState): string | undefined {
 }
 
 describe('recovery (Figure 2: persistent state)', () => {
-  it('starts from snapshot, log, term and vote, and at the snapshot’s commit index', () => {
+  it('restores the snapshot, log, term and vote, and resets the commit index to the snapshot', () => {
     const cluster = new TestCluster(3, { snapshotEveryEntries: 5, snapshotTrailingEntries: 2 });
     cluster.elect('s1');
     for (let i = 0; i < 8; i++) {
@@ -447,14 +450,14 @@ describe('recovery (Figure 2: persistent state)', () => {
     expect(cluster.state('s2').commitIndex).toBe(cluster.state('s1').commitIndex);
   });
 
-  it('a torn tail after a crash: entries that were not acknowledged may be missing, and come again', () => {
+  it('receives unacknowledged entries again after losing them in a crash', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     cluster.propose('s1', 'kept');
     cluster.settle();
     cluster.propose('s1', 'torn');
     for (const flight of [...cluster.flights]) cluster.deliver(flight);
-    // s2 has the entry in memory and no acknowledgement has left it.
+    // s2 has the entry only in memory and has not acknowledged it.
     expect(lastIndex(cluster.state('s2').log)).toBe(3);
     expect(cluster.flights).toEqual([]);
     cluster.crash('s2');
@@ -464,19 +467,19 @@ describe('recovery (Figure 2: persistent state)', () => {
     expect(lastIndex(cluster.state('s2').log)).toBe(lastIndex(cluster.state('s1').log));
   });
 
-  it('a disk that Raft never wrote is an error that says so', () => {
+  it('throws on startup if the disk contents are invalid', () => {
     const start = (disk: object) => {
       const state = server();
       return () => raftServer.step(state, { type: 'start', now: nowMs, disk: { ...emptyDisk, ...disk } });
     };
     expect(start({ values: { hardState: { currentTerm: -1, votedFor: null } } })).toThrow();
     expect(start({ log: [{ index: 1, value: { term: 1, kind: 'strange' } }] })).toThrow();
-    expect(start({ log: [{ index: 2, value: command(1) }] })).toThrow('a log on disk has no gap');
+    expect(start({ log: [{ index: 2, value: command(1) }] })).toThrow('the log on disk has no gaps');
     const snapshot = { index: 3, meta: { ...metaOf(3, 1), compactedIndex: 1 } };
-    expect(start({ snapshot, log: [{ index: 2, value: command(1) }] })).toThrow('reaches its snapshot');
+    expect(start({ snapshot, log: [{ index: 2, value: command(1) }] })).toThrow('reaches the snapshot index');
   });
 
-  it('entries that a snapshot covers may still be on the disk', () => {
+  it('skips entries on disk that the snapshot covers', () => {
     const state = server();
     const log = [1, 2, 3].map((index) => ({ index, value: command(1) }));
     const disk = { ...emptyDisk, snapshot: { index: 2, meta: metaOf(2, 1) }, log };
@@ -484,7 +487,7 @@ describe('recovery (Figure 2: persistent state)', () => {
     expect(state.log).toMatchObject({ offset: 2, entries: [command(1)] });
   });
 
-  it('an answer held back for a write is forgotten with it', () => {
+  it('sends no vote response before the vote is durable', () => {
     const state = server({ currentTerm: 1 });
     const effects = deliver(state, 'b', {
       type: 'requestVote',

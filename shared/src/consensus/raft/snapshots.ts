@@ -8,14 +8,16 @@ import { becomeSnapshot } from './progress.js';
 import type { Progress } from './state.js';
 import type { Step } from './step.js';
 
-/** Section 7: each server compacts its log by itself, and keeps the last term and the configuration beside the snapshot. */
+/**
+ * Takes a snapshot if one is due, and stores the last included term and configuration with it (section 7).
+ */
 export function takeSnapshotIfDue(step: Step): void {
   const { state } = step;
   const { snapshotEveryEntries: every, snapshotTrailingEntries: trailing } = state.options;
   snapshotIfDue(step, state.log, every, trailing, (index, compactedIndex) => {
     const lastIncludedTerm = logs.termAt(state.log, index);
     const compactedTerm = logs.termAt(state.log, compactedIndex);
-    assert(lastIncludedTerm !== null && compactedTerm !== null, 'the log reaches back to what is compacted');
+    assert(lastIncludedTerm !== null && compactedTerm !== null, 'the terms at the snapshot and compaction indexes are known');
     const configuration = inForceAt(state, index);
     return { lastIncludedTerm, configuration, compactedIndex, compactedTerm };
   });
@@ -26,11 +28,14 @@ export function onSnapshotTaken({ state }: Step): void {
   logs.compactTo(state.log, compactedIndex, { term });
 }
 
-/** The follower needs entries that the log no longer has. The host goes on where an earlier transfer of the same snapshot ended. */
+/**
+ * Sends the latest snapshot to a follower that needs compacted entries. The runtime resumes an interrupted
+ * transfer of the same snapshot.
+ */
 export function sendSnapshot(step: Step, node: NodeId, progress: Progress): void {
   const { state } = step;
   const { snapshot } = state;
-  assert(snapshot !== null, 'a log is compacted only behind a snapshot');
+  assert(snapshot !== null, 'a compacted log has a snapshot');
   becomeSnapshot(progress);
   const { lastIncludedTerm, configuration } = snapshot.meta;
   const message: InstallSnapshot = {
@@ -45,8 +50,8 @@ export function sendSnapshot(step: Step, node: NodeId, progress: Progress): void
 }
 
 /**
- * InstallSnapshot, receiver's side (Figure 13). The host has all of it. One that comes while another is being installed is
- * dropped: the leader hears where this server stands once that is done.
+ * Handles an InstallSnapshot RPC whose data has fully arrived (Figure 13). It is dropped if another snapshot
+ * is being installed, since the leader gets a response when that one finishes.
  */
 export function onInstallSnapshot(step: Step, from: NodeId, message: InstallSnapshot): void {
   const { state } = step;
@@ -71,12 +76,12 @@ export function onInstallSnapshot(step: Step, from: NodeId, message: InstallSnap
   step.effects.push({ type: 'installSnapshot', index, meta, ops });
 }
 
-/** The log holds the snapshot's last entry, and keeps what follows it. */
+/** Returns whether the log contains the snapshot's last entry, in which case later entries are retained. */
 function keepsSuffix(log: logs.Log, index: Index, lastIncludedTerm: Reign): boolean {
   return logs.termAt(log, index) === lastIncludedTerm;
 }
 
-/** This server has committed all that the snapshot covers: the leader may go on with entries. */
+/** Responds to a snapshot that covers only committed entries, so that the leader resumes sending entries. */
 function refuseStale(step: Step, from: NodeId, index: Index): void {
   const { commitIndex, currentTerm: term, durability } = step.state;
   note(step, 'snapshot-stale', { from, index, commitIndex });
@@ -84,11 +89,11 @@ function refuseStale(step: Step, from: NodeId, index: Index): void {
   promise(step, from, { type: 'installSnapshotResponse', term, matchIndex });
 }
 
-/** The store stands at the snapshot, and so does the disk. */
+/** Updates the log and notifies the leader once the snapshot is in the store and on disk. */
 export function onSnapshotInstalled(step: Step): void {
   const { state } = step;
   const { installing, log, durability, leader, currentTerm: term } = state;
-  assert(installing !== null, 'a snapshot that was installed had been asked for');
+  assert(installing !== null, 'a snapshotInstalled event follows an installSnapshot effect');
   const { index, meta } = installing;
   const covered = { term: meta.lastIncludedTerm };
   const keepSuffix = keepsSuffix(log, index, covered.term);
@@ -101,13 +106,14 @@ export function onSnapshotInstalled(step: Step): void {
   durability.durableIndex = Math.max(durability.durableIndex, index);
   startAt(state, installing);
   startFrom(state, meta.configuration, index, keepSuffix);
-  // A later leader than the snapshot's may hear of it as well: it has all that was committed.
+  // The leader may have changed since the snapshot was sent. The index is still valid, because every leader
+  // has all committed entries.
   if (leader !== null) promise(step, leader, { type: 'installSnapshotResponse', term, matchIndex: index });
 }
 
-/** It was damaged or not what its message said: nothing has changed, and the leader will try again. */
+/** Abandons a snapshot that was corrupt or did not match its message. The leader will retry. */
 export function onSnapshotRejected(step: Step): void {
   const { installing } = step.state;
-  assert(installing !== null, 'a snapshot that was rejected had been asked for');
+  assert(installing !== null, 'a snapshotRejected event follows an installSnapshot effect');
   step.state.installing = null;
 }

@@ -26,35 +26,44 @@ import type { RaftOptions } from './options.js';
 
 export type Votes = { [node: NodeId]: 'yes' | 'no' };
 
-/** A leader's knowledge of one follower. */
+/** The leader's record of one follower's replication progress. */
 export type Progress = {
-  /** The highest entry known to be durable there (Figure 2). */
+  /** The highest index known to be durable on the follower (Figure 2). */
   matchIndex: Index;
-  /** The next entry to send; in `replicate` it runs ahead of the answers. */
+  /** The index of the next entry to send. In `replicate` mode it advances without waiting for responses. */
   nextIndex: Index;
-  /** `probe`: one message at a time until the logs meet. `replicate`: pipelined. `snapshot`: the host sends one. */
+  /**
+   * The replication mode: `probe` sends one message at a time until the logs match, `replicate` pipelines
+   * entries, and `snapshot` waits for a snapshot transfer.
+   */
   mode: 'probe' | 'replicate' | 'snapshot';
-  /** In `probe`: no entries before the next answer. */
+  /** True if, in `probe` mode, no entries may be sent until the next response. */
   isPaused: boolean;
-  /** The AppendEntries with entries on their way, by rising index, and what they weigh together. */
+  /** The unacknowledged non-empty AppendEntries messages, in index order. */
   readonly inflight: { readonly lastIndex: Index; readonly bytes: number }[];
   inflightBytes: number;
-  /** When it last answered; ms. */
+  /** Time of the follower's last response, in ms. */
   heardAt: number;
-  /** The highest round that it has echoed. */
+  /** The highest heartbeat round that the follower has acknowledged. */
   round: number;
-  /** The commit index last told. */
+  /** The commit index most recently sent to the follower. */
   commitSent: Index;
-  /** When it was last sent an AppendEntries. */
+  /** Time at which the last AppendEntries was sent to the follower. */
   sentAt: number;
-  /** In `snapshot`: when to probe anew should the follower not say that it has installed it; null while it is being sent. */
+  /**
+   * In `snapshot` mode, the time at which to probe again if the follower has not confirmed the installation.
+   * Null during the transfer.
+   */
   installBy: number | null;
 };
 
-/** An administrator who asked for a change, to be answered when it is done. */
+/** Identifies an administrator's request, which is answered when the change completes. */
 export type ControlAsker = { readonly client: NodeId; readonly request: number };
 
-/** How a newcomer catches up (dissertation 4.2.1): in rounds, each over what the log had when it began. */
+/**
+ * A new server's progress in catching up (dissertation 4.2.1). Each round replicates the entries that existed
+ * when the round began.
+ */
 export type CatchUp = {
   readonly node: NodeId;
   round: number;
@@ -63,17 +72,17 @@ export type CatchUp = {
   isCaughtUp: boolean;
 };
 
-/** A change of voters that this leader has been asked for and has not finished. */
+/** A change of voters that the leader is carrying out. */
 export type Change = {
   readonly target: readonly NodeId[];
   readonly askers: ControlAsker[];
-  /** The newcomers, once they are learners; null before. */
+  /** The catch-up progress of the new servers, or null until they have been added as learners. */
   newcomers: CatchUp[] | null;
-  /** When the newcomers must have caught up. */
+  /** The time by which the new servers must have caught up. */
   readonly deadlineAt: number;
 };
 
-/** Leadership on its way to another server (dissertation 3.10). */
+/** A leadership transfer in progress (dissertation 3.10). */
 export type Transfer = {
   readonly to: NodeId;
   readonly askers: ControlAsker[];
@@ -83,21 +92,23 @@ export type Transfer = {
 
 export type LeaderRole = Requests & {
   readonly name: 'leader';
-  /** The servers that the log goes to: the other members, and those whose removal is not committed yet. */
+  /** The replication targets: the other members, and servers whose removal is not yet committed. */
   others: readonly NodeId[];
   readonly progress: { [node: NodeId]: Progress };
   readonly lease: Lease;
-  /** The commit index when the commit timer was set; null: it does not run. */
+  /** The commit index when the commit timer was set, or null if the timer is not running. */
   noticeIndex: Index | null;
-  /** The bytes of the log's entries that are not committed. */
+  /** Total size of the uncommitted log entries, in bytes. */
   uncommittedBytes: number;
   change: Change | null;
   transfer: Transfer | null;
-  /** It is not in the configuration that is committed, and has tried to hand over. */
+  /**
+   * True if this leader has been removed from the configuration and has already tried to transfer leadership.
+   */
   handedOver: boolean;
 };
 
-/** Its own vote counts once `ownVote` is durable. */
+/** The state of a candidate. Its own vote counts once the write `ownVote` is durable. */
 export type CandidateRole = {
   readonly name: 'candidate';
   readonly votes: Votes;
@@ -110,23 +121,26 @@ export type Role =
   | CandidateRole
   | LeaderRole;
 
-/** Stands beside a snapshot on disk. `compactedIndex` is where the log began then: some entries before the snapshot stay for slow followers. */
+/**
+ * The metadata stored with a snapshot. The log resumes after `compactedIndex`, which may precede the snapshot
+ * because some entries are retained for slow followers.
+ */
 export type SnapshotMeta = {
   readonly lastIncludedTerm: Reign;
-  /** In force at the snapshot's index. */
+  /** The configuration in effect at the snapshot's index. */
   readonly configuration: ConfigurationAt;
   readonly compactedIndex: Index;
   readonly compactedTerm: Reign;
 };
 
-/** Figure 2's state, and what an implementation needs beside it. Plain data. */
+/** The state of a Raft server: the variables of Figure 2 plus implementation state. It is plain data. */
 export type RaftState = JumpGuard &
   LeaseState &
   Applying<SnapshotMeta> & {
     readonly self: NodeId;
     readonly options: RaftOptions;
     readonly random: RandomState;
-    /** The newest of the log; see `configuration-history.ts`. */
+    /** The latest configuration in the log. See `configuration-history.ts`. */
     configuration: Configuration;
     readonly configurations: ConfigurationAt[];
     currentTerm: Reign;
@@ -134,14 +148,17 @@ export type RaftState = JumpGuard &
     log: Log;
     role: Role;
     leader: NodeId | null;
-    /** The transfer that this node had begun as a leader: who asked for it is answered once it is known who leads. */
+    /**
+     * A transfer that this node began while it was leader. Its requesters get their response once the new
+     * leader is known.
+     */
     handing: Pick<Transfer, 'to' | 'askers'> | null;
     readonly durability: Durability;
     nextQuery: number;
   };
 
 export function createState(init: ProcessInit<RaftOptions>): RaftState {
-  assert(init.voters.length > 0, 'a cluster has a voter');
+  assert(init.voters.length > 0, 'a cluster has at least one voter');
   const configuration = configurationOf(init.voters);
   return {
     self: init.self,

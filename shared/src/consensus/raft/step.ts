@@ -17,14 +17,14 @@ export type Step = WritingStepOf<RaftState, RaftMessage>;
 
 export const electionTimer = 'election';
 export const heartbeatTimer = 'heartbeat';
-/** Runs while a commit index waits for entries to travel with. */
+/** The timer that sends a new commit index if no entries have carried it in the meantime. */
 export const commitTimer = 'commit';
 
 export function send(step: Step, to: NodeId, message: RaftMessage): void {
   step.effects.push({ type: 'send', to, message });
 }
 
-/** Section 5.2: each time a new timeout, drawn from the range, so that split votes are rare and soon over. */
+/** Restarts the election timer with a new random timeout, which makes split votes rare (section 5.2). */
 export function resetElectionTimer(step: Step): void {
   const { random, options } = step.state;
   const afterMs = nextInt(random, options.electionTimeoutMinMs, options.electionTimeoutMaxMs);
@@ -33,13 +33,16 @@ export function resetElectionTimer(step: Step): void {
 
 export const hardStateKey = 'hardState';
 
-/** Writes term and vote (Figure 2: updated on stable storage before responding to RPCs). */
+/** Persists the term and vote (Figure 2: "updated on stable storage before responding to RPCs"). */
 export function persistHardState(step: Step): WriteId {
   const { currentTerm, votedFor } = step.state;
   return writeHardState(step, hardStateKey, { currentTerm, votedFor });
 }
 
-/** Appends to the log, in memory at once and on disk with this step's write. Answers with the write, 0 for no entries. */
+/**
+ * Appends entries to the in-memory log and adds them to this step's write. Returns the write's id, or 0 if
+ * there are no entries.
+ */
 export function appendToLog(step: Step, entries: readonly logs.LogEntry[]): WriteId {
   const { state } = step;
   let write = 0;
@@ -51,7 +54,7 @@ export function appendToLog(step: Step, entries: readonly logs.LogEntry[]): Writ
   return write;
 }
 
-/** Drops the entries from `index` on, and the configurations that they brought. */
+/** Deletes the entries from `index` onwards and rolls back any configurations among them. */
 export function truncateLog(step: Step, index: Index): void {
   cutFrom(step, step.state.log, index);
   if (rollBackTo(step.state, index)) {
@@ -59,7 +62,7 @@ export function truncateLog(step: Step, index: Index): void {
   }
 }
 
-/** Raises the commit index, and gives the store what is committed (section 5.3: lastApplied). */
+/** Advances the commit index and applies the newly committed entries (`lastApplied` in section 5.3). */
 export function commitUpTo(step: Step, index: Index): void {
   commitEntries(step, step.state.log, index, (entry) => {
     return { reign: entry.term, command: entry.kind === 'command' ? entry.command : null };

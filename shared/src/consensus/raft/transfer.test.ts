@@ -42,12 +42,12 @@ const accepted = (matchIndex: number, term: Reign): RaftMessage => ({
 });
 const timeoutNow = (term: Reign): RaftMessage => ({ type: 'timeoutNow', term });
 
-/** Server `a` leads b and c in term 1; they have not answered yet. */
+/** Creates leader `a` of `b` and `c` in term 1. The followers have not responded yet. */
 const leading = (options = {}): RaftState => lead(server({ voters: ['a', 'b', 'c'] }, options));
 const done = (request: number) => ({ request, status: 'ok', result: new Uint8Array() });
 
 describe('leadership transfer (dissertation 3.10)', () => {
-  it('the target leads the next term, at once and without a pre-vote, and who asked is told so', () => {
+  it('makes the target leader of the next term without a PreVote, and reports success', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const { currentTerm } = cluster.state('s1');
@@ -61,7 +61,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(cluster.answers).toContainEqual(done(again));
   });
 
-  it('who asked is told to ask again where somebody else has come to lead', () => {
+  it('asks the requester to retry if a different server becomes leader', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const request = cluster.transfer('s1', 's3');
@@ -70,7 +70,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(cluster.answers).toEqual([{ request, status: 'retry' }]);
   });
 
-  it('"the leader fully updates the target server’s log" before it says TimeoutNow', () => {
+  it('sends TimeoutNow only after the target has the whole log', () => {
     const state = leading();
     const effects = deliver(state, 'z', transfer(7, 'b'));
     expect(sent(effects)).not.toContainEqual({ to: 'b', message: timeoutNow(1) });
@@ -78,7 +78,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(sent(deliver(state, 'b', accepted(1, 1)))).toContainEqual({ to: 'b', message: timeoutNow(1) });
   });
 
-  it('"the prior leader stops accepting new client requests": they are told to come again, and nothing is dropped', () => {
+  it('responds busy to writes during a transfer', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     cluster.transfer('s1', 's2');
@@ -90,7 +90,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(cluster.state('s2').commitIndex).toBe(cluster.state('s2').log.entries.length);
   });
 
-  it('the target’s request for votes is heard by those who hear the leader, for the leader asked for it', () => {
+  it('marks the target’s RequestVote as a transfer, so that voters with an active leader grant it', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const asked: RaftMessage[] = [];
@@ -103,7 +103,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(cluster.leader()).toBe('s2');
   });
 
-  it('is given up after an election timeout, and the cluster goes on', () => {
+  it('aborts the transfer after an election timeout and resumes accepting writes', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const request = cluster.transfer('s1', 's2');
@@ -115,7 +115,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(cluster.answers).toContainEqual(expect.objectContaining({ request: next, status: 'ok' }));
   });
 
-  it('TimeoutNow that is lost is said again', () => {
+  it('resends a lost TimeoutNow', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     cluster.transfer('s1', 's2');
@@ -124,7 +124,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(cluster.leader()).toBe('s2');
   });
 
-  it('TimeoutNow is said once, then with each heartbeat, and what happens is told', () => {
+  it('sends TimeoutNow once and then on each heartbeat, and traces the start and the abort', () => {
     const state = leading();
     deliver(state, 'b', accepted(1, 1));
     const isAsked = (effects: ReturnType<typeof deliver>) =>
@@ -143,7 +143,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     ['a transfer', { kind: 'transferLeadership', to: 'b' }],
     ['a change of voters', { kind: 'reconfigure', voters: ['a', 'b'] }],
   ])(
-    'of those who ask for %s that is under way 64 wait, each once, and more are told to come again',
+    'queues up to 64 distinct requests for %s in progress, and responds busy to more',
     (_what, action) => {
       const state = leading();
       const ask = (request: number) =>
@@ -152,19 +152,19 @@ describe('leadership transfer (dissertation 3.10)', () => {
       expect(ask(64)).toEqual([]);
       const busy = (request: number) => [{ message: { responses: [{ request, status: 'busy' }] } }];
       expect(ask(65)).toMatchObject(busy(65));
-      // The same number of another client is another request.
+      // The same request number from another client is a different request.
       const other = { ...transfer(64, 'b'), client: 'y', action } as RaftMessage;
       expect(sent(deliver(state, 'y', other))).toMatchObject(busy(64));
     },
   );
 
-  it('a late TimeoutNow of an earlier term starts nothing', () => {
+  it('ignores TimeoutNow from an earlier term', () => {
     const state = server({ currentTerm: 3 });
     expect(deliver(state, 'b', timeoutNow(2))).toEqual([]);
     expect(state.role.name).toBe('follower');
   });
 
-  it('to itself it is done already, to who has no vote it is refused, and one at a time', () => {
+  it('succeeds at once for the leader itself, and refuses a non-voter or a second target', () => {
     const state = leading();
     const answer = (effects: ReturnType<typeof deliver>) =>
       sent(effects).flatMap(({ message }) => (message.type === 'clientResponses' ? message.responses : []));
@@ -179,7 +179,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(answer(deliver(state, 'z', transfer(5, 'b')))).toEqual([]);
   });
 
-  it('no configuration is entered while leadership is on its way', () => {
+  it('responds busy to a reconfiguration during a transfer', () => {
     const state = leading();
     deliver(state, 'z', transfer(1, 'b'));
     const voters = ['a', 'b'];
@@ -191,7 +191,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(state.configuration.incoming).toBeNull();
   });
 
-  it('a leader that gave up a transfer takes writes again', () => {
+  it('appends writes again after an aborted transfer', () => {
     const state = leading();
     deliver(state, 'z', transfer(1, 'b'));
     deliver(state, 'c', accepted(1, 1), nowMs + 140);
@@ -201,17 +201,17 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(state.log.entries).toHaveLength(2);
   });
 
-  /** s1 has told s2 to take over, and the message is about to arrive. */
+  /** Creates a cluster in which a TimeoutNow from s1 to s2 is in flight. */
   const underWay = () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const request = cluster.transfer('s1', 's2');
     const flight = cluster.flights.find(({ message }) => message.type === 'timeoutNow');
-    if (flight === undefined) throw new Error('the target is up to date');
+    if (flight === undefined) throw new Error('the leader sent no TimeoutNow');
     return { cluster, request, flight };
   };
 
-  it('a leader that dies after TimeoutNow is followed by the target at once', () => {
+  it('elects the target immediately if the leader crashes after sending TimeoutNow', () => {
     const { cluster, flight } = underWay();
     cluster.crash('s1');
     cluster.deliver(flight);
@@ -219,7 +219,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(cluster.leader()).toBe('s2');
   });
 
-  it('a target that dies after TimeoutNow costs an election timeout, and the leader goes on', () => {
+  it('keeps the old leader if the target crashes before receiving TimeoutNow', () => {
     const { cluster, request } = underWay();
     cluster.crash('s2');
     cluster.pass(400);
@@ -229,7 +229,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(cluster.answered(next)).toEqual(['ok']);
   });
 
-  it('a target whose election fails leaves a cluster that finds a leader', () => {
+  it('still elects a leader if the target’s election fails', () => {
     const { cluster } = underWay();
     let lost = 0;
     cluster.pass(2_000, ({ message }) => message.type !== 'requestVote' || lost++ > 1);
@@ -239,7 +239,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(cluster.answered(next)).toEqual(['ok']);
   });
 
-  it('TimeoutNow starts nothing at a server that knows that it was removed', () => {
+  it('a removed server ignores TimeoutNow', () => {
     const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] });
     const removal = append([entry(1, stable('b', 'c'))], { leaderCommit: 1 });
     deliver(state, 'b', removal);

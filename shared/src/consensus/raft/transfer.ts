@@ -8,7 +8,10 @@ import { addAsker, answerControl } from './requests.js';
 import type { ControlAsker, LeaderRole, Transfer } from './state.js';
 import { type Step, send } from './step.js';
 
-/** Dissertation 3.10: the administrator wants `to` to lead. The answer comes at once where it leads already. */
+/**
+ * Handles a request to transfer leadership to `to` (dissertation 3.10). It succeeds immediately if `to` is
+ * already the leader.
+ */
 export function onTransferLeadership(step: Step, leader: LeaderRole, asker: ControlAsker, to: NodeId): void {
   const { configuration, self } = step.state;
   const { transfer } = leader;
@@ -21,7 +24,7 @@ export function onTransferLeadership(step: Step, leader: LeaderRole, asker: Cont
   else if (!addAsker(transfer.askers, asker)) answerControl(step, [asker], 'busy');
 }
 
-/** From here on no proposals are taken: clients are told to come again, while the target is brought up to date. */
+/** Starts a leadership transfer. The leader accepts no writes while the target catches up. */
 function beginTransfer(step: Step, leader: LeaderRole, to: NodeId, askers: ControlAsker[]): void {
   const deadlineAt = step.now + step.state.options.electionTimeoutMaxMs;
   leader.transfer = { to, askers, deadlineAt, timeoutNowSent: false };
@@ -29,7 +32,7 @@ function beginTransfer(step: Step, leader: LeaderRole, to: NodeId, askers: Contr
   pursueTransfer(step, leader, leader.transfer);
 }
 
-/** Once the target holds all of the log, nobody can win against it: it is told to start an election at once. */
+/** Replicates the log to the transfer's target, and sends it TimeoutNow once it has every entry. */
 export function pursueTransfer(step: Step, leader: LeaderRole, transfer: Transfer): void {
   if (transfer.timeoutNowSent) return;
   const { matchIndex } = progressOf(leader, transfer.to);
@@ -43,7 +46,10 @@ function sendTimeoutNow(step: Step, leader: LeaderRole, transfer: Transfer): voi
   send(step, transfer.to, { type: 'timeoutNow', term: step.state.currentTerm });
 }
 
-/** With each heartbeat. A target that has not taken over within an election timeout is given up, and the cluster goes on. */
+/**
+ * Resends TimeoutNow on each heartbeat, and aborts the transfer if the target has not taken over within an
+ * election timeout.
+ */
 export function tendTransfer(step: Step, leader: LeaderRole): void {
   const { transfer } = leader;
   if (transfer === null) return;
@@ -57,8 +63,9 @@ export function tendTransfer(step: Step, leader: LeaderRole): void {
 }
 
 /**
- * Dissertation 4.2.2: C_new is committed, and this leader is not in it. It hands over to the voter that has most of the log,
- * of those that answer, or steps down, so that the others need not wait for an election timeout.
+ * Transfers leadership to the most up-to-date active voter after this leader's removal is committed
+ * (dissertation 4.2.2). This saves an election timeout. If the transfer has already been tried, the leader
+ * steps down.
  */
 export function handOver(step: Step, leader: LeaderRole): void {
   const { configuration } = step.state;

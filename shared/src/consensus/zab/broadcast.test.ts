@@ -18,8 +18,8 @@ import {
   zxid,
 } from './testing/index.js';
 
-describe('phase 3, a follower', () => {
-  test('takes transactions in their order, once, and from its leader alone', () => {
+describe('a follower in the broadcast phase', () => {
+  test('appends transactions in order, without duplicates, and only from its leader', () => {
     const a = solo();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
@@ -30,12 +30,12 @@ describe('phase 3, a follower', () => {
     a.deliver('c', propose(1, 2, transaction(1, 2), transaction(1, 3)));
     a.deliver('c', propose(1, 1, transaction(1, 1)));
     expect(a.state.history.entries.map(({ zxid: { counter } }) => counter)).toEqual([1, 2, 3]);
-    // What is committed beyond what has come here waits for it.
+    // The commit index stops at the end of the local history.
     a.deliver('c', { type: 'commit', epoch: 1, index: 9 });
     expect(a.state.commitIndex).toBe(3);
   });
 
-  test('takes no transaction whose predecessor is missing, though its zxid could follow: a new epoch counts from 1 on', () => {
+  test('ignores a transaction after an index gap, even if its zxid starts a new epoch', () => {
     const a = solo();
     a.start('b', 'c');
     synchronize(a, 'c', 2);
@@ -44,7 +44,7 @@ describe('phase 3, a follower', () => {
     expect(lastIndex(a.state.history)).toBe(1);
   });
 
-  test('acknowledges what its disk holds, and no more', () => {
+  test('acknowledges only durable transactions', () => {
     const a = solo();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
@@ -60,7 +60,7 @@ describe('phase 3, a follower', () => {
     expect(a.state.durability.unstable).toEqual([]);
   });
 
-  test('serves on at once when its leader comes back in the epoch that it has taken', () => {
+  test('skips NEWLEADER when it reconnects to the leader of its current epoch', () => {
     const a = solo();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
@@ -72,7 +72,7 @@ describe('phase 3, a follower', () => {
     expect(a.state.leader).toBe('c');
   });
 
-  test('does not hear what its leader said in an earlier epoch', () => {
+  test('ignores its leader’s messages from an earlier epoch', () => {
     const a = solo();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
@@ -84,7 +84,7 @@ describe('phase 3, a follower', () => {
     expect(a.state.epochs).toMatchObject({ acceptedEpoch: 3, currentEpoch: 0 });
   });
 
-  test('looks for a leader when its own is silent or out of reach, and not when itself has slept', () => {
+  test('starts an election when its leader times out or disconnects, but not after its own sleep', () => {
     const a = solo();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
@@ -97,7 +97,7 @@ describe('phase 3, a follower', () => {
     expect(reasons(a.step({ type: 'peerDown', peer: 'c' }))).toEqual(['leader-gone']);
   });
 
-  test('takes no transactions that no honest leader proposes', () => {
+  test('ignores proposals with a future epoch or out-of-order zxids', () => {
     const a = solo();
     a.start('b', 'c');
     synchronize(a, 'c', 2);
@@ -109,33 +109,33 @@ describe('phase 3, a follower', () => {
   });
 });
 
-describe('phase 3, a leader', () => {
-  test('commits what is on the disks of a quorum that has taken its epoch', () => {
+describe('a leader in the broadcast phase', () => {
+  test('commits a transaction once it is durable on a quorum that has adopted the epoch', () => {
     const a = established(five);
     a.deliver('z', write(1));
     a.flush();
     a.deliver('b', ack({ index: 1, next: 2 }));
     a.deliver('e', { type: 'followerInfo', acceptedEpoch: 0 });
     a.deliver('e', ackEpoch());
-    // It has the transaction, and not the epoch: the next leader may be chosen without it.
+    // e has the transaction but has not adopted the epoch, so its copy does not count yet.
     a.deliver('e', ack({ follows: false, index: 1, next: 2 }));
     expect(a.state.commitIndex).toBe(0);
     a.deliver('e', ack({ index: 1, next: 2 }));
     expect(a.state.commitIndex).toBe(1);
-    // A follower that comes late learns the newest commit with the next ping.
+    // A follower that joins late learns the commit index from the next ping.
     a.deliver('d', { type: 'followerInfo', acceptedEpoch: 0 });
     a.deliver('d', ackEpoch());
     expect(sent(a.fire('tick', 50))).toContainEqual(['d', expect.objectContaining({ committed: 1 })]);
   });
 
-  test('counts nothing that was said in another epoch', () => {
+  test('ignores an acknowledgement from another epoch', () => {
     const a = established();
     a.deliver('z', write(1));
     a.flush();
     expect(a.deliver('b', ack({ epoch: 0, index: 1, next: 2 }))).toEqual([]);
   });
 
-  test('counts its own copy once its own disk has it', () => {
+  test('counts its own copy only once it is durable', () => {
     const a = established();
     a.deliver('z', write(1));
     a.deliver('b', ack({ index: 1, next: 2 }));
@@ -144,27 +144,27 @@ describe('phase 3, a leader', () => {
     expect(a.state.commitIndex).toBe(1);
   });
 
-  test('sends again what a ping shows to be lost, and once for each ping', () => {
+  test('resends lost proposals once per ping response', () => {
     const a = established();
     a.deliver('z', write(1));
     a.fire('tick', 50);
     const lacking = ack({ next: 1, round: 1 });
     expect(typesTo(a.deliver('b', lacking), 'b')).toEqual(['propose']);
     expect(typesTo(a.deliver('b', lacking), 'b')).toEqual([]);
-    // A follower that claims more than was ever sent is not believed.
+    // An acknowledgement beyond the leader's history is ignored.
     a.deliver('b', ack({ index: 99, next: 100 }));
     expect(a.state.commitIndex).toBe(0);
     expect(typesTo(a.deliver('z', write(2)), 'b')).toEqual(['propose']);
   });
 
-  test('sends again what a later ping shows to be lost, too: a round trip may take longer than a tick', () => {
+  test('also detects lost proposals from the response to a later ping', () => {
     const a = established();
     a.deliver('z', write(1));
     for (let ticks = 0; ticks < 3; ticks++) a.fire('tick', 50);
     expect(typesTo(a.deliver('b', ack({ next: 1, round: 2 })), 'b')).toContain('propose');
   });
 
-  test('gives up when no majority answers, and not when itself has slept', () => {
+  test('steps down when no majority responds, but not after its own sleep', () => {
     const a = established();
     a.nowMs += 60_000;
     a.step({ type: 'clockJumped', byMs: 60_000 });
@@ -172,7 +172,7 @@ describe('phase 3, a leader', () => {
     expect(reasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
 
-  test('answers a read once a quorum has shown that it still follows', () => {
+  test('serves a read once a quorum has acknowledged a new ping round', () => {
     const a = established();
     const asked = sentTo(a.deliver('z', read(7)), 'b');
     const round = asked.flatMap((message) => (message.type === 'ping' ? [message.round] : []))[0] ?? 0;

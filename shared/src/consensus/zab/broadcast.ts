@@ -15,8 +15,9 @@ export function onAck(step: Step, role: LeadingRole, from: NodeId, follower: Fol
 }
 
 /**
- * What is on the disks of a quorum that has taken the epoch is committed; what others hold counts for nothing, since the next leader may be
- * chosen without it. The first time it is all that the epoch began with, and its leader is established.
+ * Commits the transactions that are durable on a quorum of servers that have adopted this epoch. Other copies
+ * do not count, because the next leader could be elected without them. Committing the epoch's initial history
+ * establishes the leader.
  */
 export function advance(step: Step, role: LeadingRole): void {
   const { state } = step;
@@ -40,7 +41,10 @@ export function advance(step: Step, role: LeadingRole): void {
   startRound(step, role);
 }
 
-/** -1: this server has not taken the epoch, as far as is known. */
+/**
+ * Returns the index that a server has durably acknowledged in this epoch, or -1 if it is not known to have
+ * adopted the epoch.
+ */
 function heldBy({ self, durability }: ZabState, { followers }: LeadingRole, node: NodeId): Index {
   if (node === self)
     return durability.hardStateWrite <= durability.durableWrite ? durability.durableIndex : -1;
@@ -48,7 +52,10 @@ function heldBy({ self, durability }: ZabState, { followers }: LeadingRole, node
   return follower?.follows === true ? follower.index : -1;
 }
 
-/** Whoever comes late learns the newest index, and with it all before. */
+/**
+ * Sends the commit index to all synchronizing followers and observers. The index is cumulative, so a missed
+ * message does no harm.
+ */
 function tellCommit(step: Step, role: LeadingRole): void {
   const { commitIndex: index } = step.state;
   for (const [node, { isSynchronizing }] of learners(role)) {

@@ -3,7 +3,7 @@ import { describeClientMessage } from '../client/index.js';
 import type { ZabMessage } from './messages.js';
 import { zxidText } from './zxid.js';
 
-/** What the screen shows of a message, under ZooKeeper's names. */
+/** Summarises a ZAB message for display, using ZooKeeper's message names. */
 export function describe(message: ZabMessage): MessageInfo {
   switch (message.type) {
     case 'notification': {

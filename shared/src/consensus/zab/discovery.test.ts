@@ -20,20 +20,20 @@ import {
 } from './testing/index.js';
 import { beforeAll } from './zxid.js';
 
-describe('phase 1, a follower', () => {
-  test('promises an epoch to one leader, once that is on disk', () => {
+describe('a follower in the discovery phase', () => {
+  test('promises an epoch to only one leader, after persisting the promise', () => {
     const a = solo();
     a.start('b', 'c');
     accept(a, 'c', 0);
     const [promise] = a.deliver('c', { type: 'leaderInfo', epoch: 1 }).filter(({ type }) => type === 'send');
     expect(promise).toMatchObject({ after: a.state.durability.lastWrite, message: { isPromise: true } });
     a.flush();
-    // Its leader is gone, and another would lead the same epoch: it may, without this server's word.
+    // A second leader proposes the same epoch. The follower acknowledges it without promising.
     a.step({ type: 'peerDown', peer: 'c' });
     expect(sent(accept(a, 'b', 1))).toContainEqual(['b', ackEpoch({ isPromise: false })]);
   });
 
-  test('follows nobody into an earlier epoch, after a restart either, and says which it has promised', () => {
+  test('rejects an earlier epoch after a restart and reports the epoch it has promised', () => {
     const a = solo();
     a.start('b', 'c');
     accept(a, 'c', 5);
@@ -43,7 +43,7 @@ describe('phase 1, a follower', () => {
     expect(reasons(effects)).toEqual(['epoch-refused']);
   });
 
-  test('still stands in the epoch before, as long as it has not taken the new one', () => {
+  test('leaves currentEpoch unchanged when it only promises a new epoch', () => {
     const a = solo();
     a.start('b', 'c');
     accept(a, 'c', 1);
@@ -51,7 +51,7 @@ describe('phase 1, a follower', () => {
     expect(a.state.epochs).toMatchObject({ acceptedEpoch: 1, currentEpoch: 0 });
   });
 
-  test('repeats with each tick what the leader has not answered', () => {
+  test('repeats its unanswered message on each tick', () => {
     const a = solo();
     a.start('b', 'c');
     accept(a, 'c', 0);
@@ -61,7 +61,7 @@ describe('phase 1, a follower', () => {
     expect(sent(a.fire('tick', 50))).toEqual([['c', ackEpoch()]]);
   });
 
-  test('looks for a leader again when none answers', () => {
+  test('starts a new election if the leader does not respond', () => {
     const a = solo();
     a.start('b', 'c');
     accept(a, 'c', 0);
@@ -69,7 +69,7 @@ describe('phase 1, a follower', () => {
     expect(reasons(a.fire('tick', 1))).toEqual(['leader-silent']);
   });
 
-  test('takes nothing before it has been told what to keep: what it holds may be no part of the leader’s history', () => {
+  test('ignores proposals, commits and pings until it has received DIFF or TRUNC', () => {
     const a = solo();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
@@ -86,7 +86,7 @@ describe('phase 1, a follower', () => {
     for (const message of messages) expect(a.deliver('b', message)).toEqual([]);
   });
 
-  test('hears nothing under an epoch before there is one', () => {
+  test('ignores synchronization messages before it has accepted an epoch', () => {
     const a = solo();
     a.start('b', 'c');
     accept(a, 'c', 0);
@@ -95,8 +95,8 @@ describe('phase 1, a follower', () => {
   });
 });
 
-describe('phase 1, a leader', () => {
-  test('names no epoch before a majority wants to follow', () => {
+describe('a leader in the discovery phase', () => {
+  test('proposes an epoch only after a majority has sent FOLLOWERINFO', () => {
     const a = elected(five);
     expect(a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 })).toEqual([]);
     expect(sent(a.fire('tick', 50))).toEqual([]);
@@ -106,7 +106,7 @@ describe('phase 1, a leader', () => {
     ]);
   });
 
-  test('begins an epoch after all that its followers have promised, and says so once that is on disk', () => {
+  test('persists and proposes an epoch above all those that its followers have promised', () => {
     const a = elected();
     const effects = a.deliver('b', { type: 'followerInfo', acceptedEpoch: 6 });
     expect(sent(effects)).toEqual([['b', { type: 'leaderInfo', epoch: 7 }]]);
@@ -115,25 +115,25 @@ describe('phase 1, a leader', () => {
     });
   });
 
-  test('synchronizes nobody before its own promise is on disk', () => {
+  test('synchronizes no follower before its own promise is durable', () => {
     const a = elected();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     expect(a.deliver('b', ackEpoch())).toEqual([]);
     expect(typesTo(a.flush(), 'b')).toContain('synchronize');
   });
 
-  test('gives up when so many know more that no majority is left, and not before', () => {
+  test('steps down only when so many followers are ahead of it that no majority remains', () => {
     const newer = ackEpoch({ last: zxid(1, 1) });
     const a = elected(five);
     for (const node of ['b', 'c', 'd']) a.deliver(node, { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
     for (const node of ['b', 'c']) expect(a.deliver(node, newer)).toEqual([]);
     expect(reasons(a.deliver('d', newer))).toEqual(['behind-followers']);
-    // Nothing was wrong with it but that: it may stand again at once.
+    // Being behind incurs no backoff, so the server may be a candidate again immediately.
     expect(a.state.inVain.times).toBe(0);
   });
 
-  test('gives up when those have gone that knew no more', () => {
+  test('steps down when the only remaining follower is ahead of it', () => {
     const a = elected();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
@@ -141,7 +141,7 @@ describe('phase 1, a leader', () => {
     expect(reasons(a.step({ type: 'peerDown', peer: 'c' }))).toEqual(['behind-followers']);
   });
 
-  test('goes on with a majority that knows no more, and has the others drop the rest: it was never committed', () => {
+  test('proceeds with a majority that is not ahead, and truncates the others’ uncommitted transactions', () => {
     const a = elected(five);
     for (const node of ['b', 'c', 'd']) a.deliver(node, { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
@@ -153,7 +153,7 @@ describe('phase 1, a leader', () => {
     ]);
   });
 
-  test('gives up an epoch that too many have promised to another', () => {
+  test('steps down if too many followers have promised its epoch to another leader', () => {
     const a = elected(five);
     for (const node of ['b', 'c', 'd']) a.deliver(node, { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
@@ -161,19 +161,19 @@ describe('phase 1, a leader', () => {
     expect(reasons(a.deliver('d', ackEpoch({ isPromise: false })))).toEqual(['later-epoch']);
   });
 
-  test('makes way for a follower that has promised a later epoch: the next one begins after that', () => {
+  test('records the epoch and steps down when a follower has promised a later one', () => {
     const a = established();
     expect(reasons(a.deliver('c', { type: 'followerInfo', acceptedEpoch: 9 }))).toEqual(['later-epoch']);
     expect(a.state.epochs).toMatchObject({ acceptedEpoch: 9, acceptedFrom: null, currentEpoch: 1 });
   });
 
-  test('gives up when nobody follows it for as long as a follower may be silent', () => {
+  test('steps down if no follower joins within syncLimit ticks', () => {
     const a = elected();
     expect(reasons(a.fire('tick', 400))).toEqual([]);
     expect(reasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
 
-  test('commits nothing, whatever its followers say that they hold', () => {
+  test('commits nothing, whatever its followers acknowledge', () => {
     const a = solo();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
@@ -186,7 +186,7 @@ describe('phase 1, a leader', () => {
     expect(a.deliver('b', ack({ epoch: 2, index: 1, next: 2 }))).toEqual([]);
   });
 
-  test('leads no epoch where no number is left: none may be led twice', () => {
+  test('proposes no epoch when the epoch counter is at its maximum', () => {
     const values = { epochs: { acceptedEpoch: counterMax, acceptedFrom: 'a', currentEpoch: counterMax } };
     const a = solo(['a']);
     a.step({ type: 'start', disk: { ...emptyDisk, values } });
@@ -194,33 +194,33 @@ describe('phase 1, a leader', () => {
     expect(a.state).toMatchObject({ role: { phase: 'discovery', epoch: 0 }, leader: null });
   });
 
-  test('waits for others to follow it, though those have gone that voted for it', () => {
+  test('keeps waiting for followers after its voters disconnect', () => {
     const a = elected(five);
     for (const peer of ['b', 'c', 'd']) expect(a.step({ type: 'peerDown', peer })).toEqual([]);
   });
 
-  test('gives up when its majority does not answer', () => {
+  test('steps down if its followers do not answer LEADERINFO', () => {
     const a = elected();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
-    // It is asked again with each tick. Nothing else comes from there.
+    // The leader repeats LEADERINFO on each tick and gets no response.
     expect(typesTo(a.fire('tick', 50), 'b')).toEqual(['leaderInfo']);
     expect(reasons(a.fire('tick', 350))).toEqual([]);
     expect(reasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
 
-  test('believes no promise that leaps far ahead: from there nobody could go on', () => {
+  test('ignores a FOLLOWERINFO whose epoch is implausibly far ahead', () => {
     const a = elected();
     expect(a.deliver('b', { type: 'followerInfo', acceptedEpoch: counterMax })).toEqual([]);
   });
 });
 
-test('a disk that another server has written is refused', () => {
+test('throws on startup if the disk contents are invalid', () => {
   const values = { epochs: { acceptedEpoch: 'one' } };
   expect(() => solo().step({ type: 'start', disk: { ...emptyDisk, values } })).toThrow();
 });
 
-test('what a follower had on disk it tells the next leader', () => {
+test('a restarted follower reports its persisted epoch and last zxid to the next leader', () => {
   const a = solo();
   a.start('b', 'c');
   synchronize(a, 'c', 1);

@@ -3,8 +3,8 @@ import { drawClientOptions } from '../client/index.js';
 import { parseOptions, ranges, transactionsMax, type ZabOptions } from './options.js';
 
 /**
- * Options for one seed of the simulator: over all that they allow, and mostly small messages, windows and histories, so that what is rare
- * happens in each run.
+ * Samples ZAB options for a simulation. Most samples use small messages, windows and histories, so that rare
+ * paths run often.
  */
 export function drawOptions(random: RandomState): ZabOptions {
   const { tickMs, syncLimit, initLimit, bytesPerMessageMax } = ranges;

@@ -25,19 +25,19 @@ import {
 const voteOf = ({ state: { role } }: Server): string | null | undefined =>
   role.name === 'looking' ? (role.vote?.leader ?? null) : undefined;
 
-/** This server votes for itself. */
+/** Returns a notification in which `node` votes for itself. */
 const stands = (node: string, history?: HistoryEnd): Notification =>
   notification({ vote: voteFor(node, history), ...(history === undefined ? {} : { history }) });
 
-/** One of five that has a link to all others, and looks for a leader. */
+/** Creates a server that is connected to its four peers and is looking for a leader. */
 function looking(): Server {
   const a = solo(five);
   a.start('b', 'c', 'd', 'e');
   return a;
 }
 
-describe('phase 0: a server', () => {
-  test('stands for election once words pass both ways between it and a majority', () => {
+describe('a server during leader election', () => {
+  test('becomes a candidate once it has two-way contact with a majority', () => {
     const a = looking();
     a.deliver('b', notification());
     a.deliver('c', notification({ hears: false }));
@@ -46,7 +46,7 @@ describe('phase 0: a server', () => {
     expect(voteOf(a)).toBe('a');
   });
 
-  test('does not stand while too many know more', () => {
+  test('does not become a candidate while too many servers have newer histories', () => {
     const a = looking();
     const more = { epoch: 0, zxid: zxid(1, 1) };
     for (const node of ['b', 'c', 'd']) a.deliver(node, notification({ history: more }));
@@ -55,7 +55,7 @@ describe('phase 0: a server', () => {
     expect(voteOf(a)).toBe(null);
   });
 
-  test('votes only for a server that hears it, says itself that it stands, and knows no less', () => {
+  test('votes only for a self-declared candidate that has two-way contact and is at least as up to date', () => {
     const a = solo(five);
     a.start('b', 'c', 'd', 'e');
     synchronize(a, 'b', 1);
@@ -67,21 +67,21 @@ describe('phase 0: a server', () => {
     a.deliver('c', { ...stands('c'), round });
     a.deliver('d', { ...stands('d', same), round, hears: false });
     expect(voteOf(a)).toBe(null);
-    // With e there is a majority that knows no more than a. What e says of b is hearsay.
+    // With e, a majority is no newer than a. The vote of e for b does not make b a candidate here.
     a.deliver('e', { ...notification({ history: same, vote: voteFor('b', same) }), round });
     expect(voteOf(a)).toBe('a');
     a.deliver('d', { ...stands('d', same), round });
     expect(voteOf(a)).toBe('d');
   });
 
-  test('votes for the later epoch, even with an older transaction', () => {
+  test('prefers the candidate with the later epoch, even if its last zxid is older', () => {
     const a = looking();
     a.deliver('c', stands('c', { epoch: 2, zxid: zxid(1, 1) }));
     a.deliver('d', stands('d', { epoch: 1, zxid: zxid(1, 9) }));
     expect(voteOf(a)).toBe('c');
   });
 
-  test('votes for the later transaction in one epoch, then for the higher id', () => {
+  test('prefers the later zxid within an epoch, and then the higher id', () => {
     const a = looking();
     a.deliver('c', stands('c', { epoch: 1, zxid: zxid(1, 1) }));
     a.deliver('b', stands('b', { epoch: 1, zxid: zxid(1, 1) }));
@@ -90,11 +90,11 @@ describe('phase 0: a server', () => {
     expect(voteOf(a)).toBe('b');
   });
 
-  test('never goes back to a worse vote within a round, whatever it hears, so that the exchange ends', () => {
+  test('never changes to a worse vote within a round', () => {
     const a = looking();
     a.deliver('b', stands('b'));
     expect(sentTo(a.deliver('d', stands('d')), 'e')).toMatchObject([{ vote: { leader: 'd' } }]);
-    // d follows e by now, and b and c have not heard of either: that changes nothing here, and nobody is told anything.
+    // d now votes for e, while b and c still vote for themselves. The vote of a stays unchanged.
     a.deliver('d', notification({ vote: voteFor('e') }));
     for (const node of ['b', 'c', 'b', 'c']) {
       const effects = a.deliver(node, stands(node));
@@ -103,7 +103,7 @@ describe('phase 0: a server', () => {
     }
   });
 
-  test('holds others to what they have said in a round, though an older word of theirs comes late', () => {
+  test('keeps a peer’s best vote in a round when an older notification arrives late', () => {
     const a = looking();
     a.deliver('b', notification());
     a.deliver('b', notification({ hears: false }));
@@ -115,13 +115,13 @@ describe('phase 0: a server', () => {
     expect(a.state.role).toMatchObject({ isSettling: true });
   });
 
-  test('does not hear what comes late from a server that has gone', () => {
+  test('ignores delayed notifications from a disconnected server', () => {
     const a = looking();
     a.step({ type: 'peerDown', peer: 'b' });
     expect(a.deliver('b', stands('b'))).toEqual([]);
   });
 
-  test('does not add up votes of different rounds', () => {
+  test('does not combine votes from different rounds', () => {
     const a = looking();
     for (const node of ['b', 'c']) a.deliver(node, notification());
     a.deliver('b', notification({ vote: voteFor('a') }));
@@ -130,13 +130,13 @@ describe('phase 0: a server', () => {
     expect(voteOf(a)).toBe(null);
     a.deliver('d', notification({ round: 2 }));
     a.deliver('c', notification({ round: 2, vote: voteFor('a') }));
-    // Two of this round, and b of the one before: that is no majority.
+    // Two votes from this round and that of b from the previous round are not a majority.
     expect(a.state.role).toMatchObject({ name: 'looking', isSettling: false });
     a.deliver('d', notification({ round: 2, vote: voteFor('a') }));
     expect(a.state.role).toMatchObject({ name: 'looking', isSettling: true });
   });
 
-  test('leads at once when all vote for it that it has a link to, and else after a tick', () => {
+  test('leads immediately if all connected voters vote for it, and otherwise after one tick', () => {
     expect(elected(five).state.role.name).toBe('leading');
     const a = looking();
     for (const node of ['b', 'c']) a.deliver(node, notification());
@@ -144,30 +144,30 @@ describe('phase 0: a server', () => {
     expect(a.state.role.name).toBe('looking');
     const effects = a.fire('settle', 50);
     expect(a.state.role.name).toBe('leading');
-    // It says so to those that it has heard.
+    // It announces its leadership only to servers whose notifications it has received.
     expect(sentTo(effects, 'b')).toMatchObject([{ type: 'notification', state: 'leading' }]);
     expect(sentTo(effects, 'd')).toEqual([]);
   });
 
-  test('leads at once where it is the only voter: nobody will ever tell it anything', () => {
+  test('becomes the established leader immediately if it is the only voter', () => {
     const a = solo(['a']);
     a.start();
     expect(a.state).toMatchObject({ role: { name: 'leading', phase: 'broadcast' }, leader: 'a' });
   });
 
-  test('makes way when a better one stands before the tick is over', () => {
+  test('switches to a better candidate that appears during the settling tick', () => {
     const a = looking();
     for (const node of ['b', 'c', 'e']) a.deliver(node, notification());
     for (const node of ['b', 'c', 'e']) a.deliver(node, notification({ vote: voteFor('a') }));
     expect(a.state.role).toMatchObject({ name: 'looking', isSettling: true });
     expect(a.fire('tick', 0)).toEqual([]);
-    // Three of five would still have it lead; it votes for d itself by now.
+    // Three of five still vote for a, but a now votes for d.
     expect(a.deliver('d', stands('d'))).toContainEqual({ type: 'cancelTimer', timer: 'settle' });
     expect(a.state.role).toMatchObject({ name: 'looking', isSettling: false });
     expect(a.fire('settle', 50)).toEqual([]);
   });
 
-  test('with a write under way does not stand before that is on disk: a disk may hang', () => {
+  test('does not become a candidate while it has a pending disk write', () => {
     const a = solo();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
@@ -179,21 +179,21 @@ describe('phase 0: a server', () => {
     expect(voteOf(a)).toBe('a');
   });
 
-  test('repeats its vote, and answers a server that it has not heard before', () => {
+  test('resends its vote periodically, and answers only the first notification from a peer', () => {
     const a = looking();
-    expect(sentTo(a.fire('vote', 50), 'b')).toMatchObject([{ round: 1, vote: null, hears: false }]);
-    expect(sentTo(a.deliver('b', notification({ hears: false })), 'b')).toMatchObject([{ hears: true }]);
+    expect(sentTo(a.fire('vote', 50), 'b')).toMatchObject([{ round: 1, vote: null, acked: false }]);
+    expect(sentTo(a.deliver('b', notification({ hears: false })), 'b')).toMatchObject([{ acked: true }]);
     expect(a.deliver('b', notification({ hears: false }))).toEqual([]);
   });
 
-  test('tells a server of an earlier round which round it is', () => {
+  test('sends the current round to a server that is in an earlier round', () => {
     const a = looking();
     a.deliver('b', notification({ round: 4 }));
     const effects = a.deliver('c', notification({ round: 3, vote: voteFor('a') }));
-    expect(sentTo(effects, 'c')).toMatchObject([{ round: 4, hears: false }]);
+    expect(sentTo(effects, 'c')).toMatchObject([{ round: 4, acked: false }]);
   });
 
-  test('begins a new round when the one that it votes for has gone, or has been silent for long', () => {
+  test('starts a new round when its candidate disconnects or times out', () => {
     const a = looking();
     a.deliver('d', stands('d'));
     expect(reasons(a.step({ type: 'peerDown', peer: 'e' }))).toEqual([]);
@@ -208,7 +208,7 @@ describe('phase 0: a server', () => {
     expect(a.state.round).toBe(3);
   });
 
-  test('does not hold it against others that itself has slept', () => {
+  test('does not time out its candidate after its own sleep', () => {
     const a = looking();
     a.deliver('d', stands('d'));
     a.nowMs += 60_000;
@@ -216,7 +216,7 @@ describe('phase 0: a server', () => {
     expect(reasons(a.fire('vote', 400))).toEqual([]);
   });
 
-  test('begins a new round when it has stood in vain for long: those that heard it may hear it no more', () => {
+  test('starts a new round when its own candidacy gets no quorum in time', () => {
     const a = looking();
     for (const node of ['b', 'c']) a.deliver(node, notification());
     expect(reasons(a.fire('vote', 800))).toEqual([]);
@@ -224,8 +224,10 @@ describe('phase 0: a server', () => {
   });
 });
 
-describe('phase 0: a server that was elected in vain', () => {
-  /** It finds no quorum, and hears two others that know no more. */
+describe('a server that was elected but failed to lead', () => {
+  /**
+   * Makes the server lose its quorum, then delivers notifications from two peers that are not ahead of it.
+   */
   const lookAgain = (a: Server): void => {
     expect(reasons(a.fire('tick', 801))).toEqual(['no-quorum']);
     for (const node of ['b', 'c']) a.deliver(node, notification({ round: a.state.round }));
@@ -239,7 +241,7 @@ describe('phase 0: a server that was elected in vain', () => {
     expect(a.state.role.name).toBe('leading');
   };
 
-  test('lets others stand first, for longer each time: the same would be elected again', () => {
+  test('delays its next candidacy with exponential backoff', () => {
     const a = elected();
     for (const ms of [400, 800, 1_600, 3_200, 3_200]) {
       lookAgain(a);
@@ -247,7 +249,7 @@ describe('phase 0: a server that was elected in vain', () => {
     }
   });
 
-  test('begins anew with that once it has been established', () => {
+  test('resets its candidacy backoff once it is established', () => {
     const a = elected();
     lookAgain(a);
     electAfter(a, 400);
@@ -265,15 +267,15 @@ describe('phase 0: a server that was elected in vain', () => {
   });
 });
 
-describe('phase 0: a leader', () => {
-  test('is followed at once by a server that looks for one, in whichever round that is', () => {
+describe('an existing leader during an election', () => {
+  test('announces itself in the round of a looking server, which then follows it', () => {
     const a = established();
     const answer = sentTo(a.deliver('c', notification({ round: 7 })), 'c');
-    expect(answer).toMatchObject([{ state: 'leading', round: 7, hears: true }]);
+    expect(answer).toMatchObject([{ state: 'leading', round: 7, acked: true }]);
     const late = solo();
     late.start('b', 'c');
     late.deliver('c', notification({ round: 7 }));
-    // A word of an earlier round may be old: it is asked again.
+    // An announcement from an earlier round may be stale, so the server asks again.
     expect(typesTo(late.deliver('b', notification({ round: 6, state: 'leading' })), 'b')).toEqual([
       'notification',
     ]);
@@ -282,31 +284,31 @@ describe('phase 0: a leader', () => {
     ]);
   });
 
-  test('tells a server that has just come that it leads', () => {
+  test('announces its leadership to a newly connected server', () => {
     const a = established();
     a.step({ type: 'peerDown', peer: 'c' });
     expect(sentTo(a.step({ type: 'peerUp', peer: 'c' }), 'c')).toMatchObject([{ state: 'leading' }]);
   });
 
-  test('has nothing to tell to another one: each would answer the other for ever', () => {
+  test('does not respond to another leader’s announcement', () => {
     expect(established().deliver('c', notification({ state: 'leading', vote: voteFor('c') }))).toEqual([]);
   });
 
-  test('that looks for another leads no more: its followers look, too', () => {
+  test('makes its followers start an election when it starts looking in a newer round', () => {
     const a = solo();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
-    // An old word of its own, and somebody else's.
+    // Neither a stale notification from the leader nor one from another server has any effect.
     a.deliver('c', notification());
     a.deliver('b', notification({ round: 9 }));
     expect(a.state).toMatchObject({ round: 1, role: { name: 'following' } });
     expect(a.deliver('c', notification({ round: 9, state: 'leading' }))).toEqual([]);
     expect(reasons(a.deliver('c', notification({ round: 2 })))).toEqual(['leader-looks']);
-    expect(a.state.role).toMatchObject({ name: 'looking', heard: { c: {} } });
+    expect(a.state.role).toMatchObject({ name: 'looking', notifications: { c: {} } });
   });
 });
 
-test('a round that leaps far ahead is a lie: from there nobody could go on', () => {
+test('rejects an election round or an epoch that is implausibly far ahead', () => {
   const a = solo();
   a.start('b', 'c');
   a.deliver('b', notification({ round: counterMax }));

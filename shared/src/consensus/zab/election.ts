@@ -16,13 +16,16 @@ import { type LookingRole, type LookReason, ownHistory } from './state.js';
 import { type Step, send, settleTimer, tickTimer, voteTimer } from './step.js';
 import { zxidText } from './zxid.js';
 
-/** The time for which a server that was elected in vain makes way for others doubles up to so many times. */
+/**
+ * Maximum number of times that the candidacy backoff doubles after a server is elected but fails to establish
+ * itself.
+ */
 const doublingsMax = 3;
 
-/** Begins a round of the election. Whatever this server was it is no more. */
+/** Gives up the current role, enters the looking state and starts a new election round. */
 export function lookForLeader(step: Step, reason: LookReason): void {
   const { state, effects } = step;
-  // The store is about to be replaced: until it stands nobody could say what this server holds.
+  // The server cannot report its history until the snapshot is installed.
   if (state.installing !== null) return;
   if (state.role.name === 'leading') {
     answerAllRetry(step, state.role);
@@ -36,8 +39,8 @@ export function lookForLeader(step: Step, reason: LookReason): void {
 }
 
 /**
- * The election has chosen a server that can't lead, as when its disk is slow, or that of one which it needs. It would choose the same again: so
- * that server lets others stand first, and for longer each time.
+ * Suspends this server's candidacy, with exponential backoff, after it was elected but failed to lead (for
+ * example because of a slow disk). Otherwise the election would keep choosing it.
  */
 function makeWay({ state, now }: Step): void {
   const { tickMs, syncLimit } = state.options;
@@ -45,7 +48,7 @@ function makeWay({ state, now }: Step): void {
   state.inVain = { times: Math.min(times + 1, doublingsMax), untilMs: now + tickMs * syncLimit * 2 ** times };
 }
 
-/** What was said in earlier rounds is void: a server that can't be reached any more would else count for ever. */
+/** Enters an election round and discards earlier votes, so that unreachable servers stop counting. */
 function enterRound(step: Step, round: number): LookingRole {
   const { state, now } = step;
   if (state.role.name === 'looking') stopSettling(step, state.role);
@@ -55,7 +58,7 @@ function enterRound(step: Step, round: number): LookingRole {
   return role;
 }
 
-/** Tells its vote to all that it has a link to, and again after a while: it may be lost. */
+/** Sends this server's vote to all connected voters and schedules a retransmission. */
 function tellAll(step: Step, role: LookingRole): void {
   const { state, effects } = step;
   for (const node of state.linked) tell(step, role, node);
@@ -70,7 +73,7 @@ function tell(step: Step, { vote, heard }: LookingRole, to: NodeId): void {
   send(step, to, { type: 'notification', round, state: 'looking', history, vote, hears });
 }
 
-/** Says the vote again. A vote that has come to nothing for long was cast by what is so no more: a new round begins. */
+/** Resends the vote, or starts a new round if the vote has gone too long without producing a leader. */
 export function onVoteTimeout(step: Step, role: LookingRole): void {
   const { state, now } = step;
   const { tickMs, syncLimit } = state.options;
@@ -79,14 +82,14 @@ export function onVoteTimeout(step: Step, role: LookingRole): void {
   castVote(step, role);
 }
 
-/** A voter alone is a majority, and leads without being told anything. */
+/** Updates, broadcasts and counts the vote. Counting here lets a single voter elect itself. */
 function castVote(step: Step, role: LookingRole): void {
   updateVote(step, role);
   tellAll(step, role);
   countVotes(step, role);
 }
 
-/** A server that has just come has heard nobody yet. */
+/** Sends a newly connected voter this server's vote, or announces that this server is leading. */
 export function onVoterUp(step: Step, voter: NodeId): void {
   const { role, round } = step.state;
   if (role.name === 'looking') tell(step, role, voter);
@@ -99,7 +102,10 @@ export function onVoterDown(step: Step, role: LookingRole, voter: NodeId): void 
   else countVotes(step, role);
 }
 
-/** The election is over here. Nobody leads before a quorum has followed (phases 1 and 2). */
+/**
+ * Ends the election and starts discovery as leader or follower. The leader is established only after a quorum
+ * completes phases 1 and 2.
+ */
 export function endElection(step: Step, role: LookingRole, leader: NodeId): void {
   const { state, effects } = step;
   effects.push({ type: 'cancelTimer', timer: voteTimer });
@@ -115,27 +121,32 @@ export function onNotification(step: Step, from: NodeId, message: Notification):
   if (state.voters.includes(from) && !admitJump(state, message.round, state.round)) return;
   if (role.name === 'leading') {
     if (message.state !== 'looking') return;
-    // An observer's rounds are its own.
+    // An observer's round number must not affect the voters' rounds.
     if (state.voters.includes(from)) state.round = Math.max(state.round, message.round);
     return declare(step, from, message.round);
   }
   if (role.name === 'following') {
-    // A leader that looks for another leads no more. An older notification may have come late.
+    // The leader has stepped down only if it is looking in a newer round. Older notifications may be delayed.
     if (from !== role.to || message.state !== 'looking' || message.round <= state.round) return;
     lookForLeader(step, 'leader-looks');
     if (state.role.name === 'looking') takeVote(step, state.role, from, message);
     return;
   }
-  // What comes late from a server that has gone would count as its word. One that has just come is told, and answers.
+  // Ignore delayed messages from a disconnected server. On reconnecting, it gets this server's vote and
+  // responds.
   if (!state.linked.includes(from)) return;
   if (message.round < state.round) return tell(step, role, from);
   if (message.state === 'looking') return takeVote(step, role, from, message);
-  // Whoever leads knows itself whether a majority follows, and says so only to servers that it hears.
+  // Follow the announced leader directly. It tracks its own quorum, and announces itself only to servers that
+  // can reach it.
   state.round = message.round;
   endElection(step, role, from);
 }
 
-/** A server that looks for a leader may join this one at any time. It is told in its own round, since it takes no word of an earlier one. */
+/**
+ * Announces this server's leadership to a looking server. It uses at least the recipient's round, because
+ * older rounds are ignored.
+ */
 function declare(step: Step, to: NodeId, askedIn: number): void {
   const { state } = step;
   const round = Math.max(state.round, askedIn);
@@ -149,7 +160,7 @@ function takeVote(step: Step, before: LookingRole, from: NodeId, message: Notifi
   const isNewRound = round > step.state.round;
   const role = isNewRound ? enterRound(step, round) : before;
   const known = role.heard[from];
-  // Within a round nobody takes back what it has said: an older notification may come late.
+  // Keep the best vote seen from this sender in the round, because an older notification may arrive late.
   role.heard[from] = {
     history,
     vote: isBetter(vote, known?.vote ?? null) ? vote : (known?.vote ?? null),
@@ -161,22 +172,25 @@ function takeVote(step: Step, before: LookingRole, from: NodeId, message: Notifi
   countVotes(step, role);
 }
 
-/** What this server holds has reached its disk: now it may stand for election. */
+/** Reconsiders the vote once this server's history is durable, which allows it to become a candidate. */
 export function onOwnHistoryWritten(step: Step, role: LookingRole): void {
   if (updateVote(step, role)) tellAll(step, role);
   countVotes(step, role);
 }
 
-/** Of two with equal histories that with the higher id; anybody rather than nobody. */
+/**
+ * Returns whether vote `a` beats `b`. The newer history wins, then the higher id, and any vote beats null.
+ */
 function isBetter(a: Vote | null, b: Vote | null): boolean {
   if (a === null || b === null) return a !== null;
   return (compareHistories(a, b) || compareIds(a.leader, b.leader)) > 0;
 }
 
 /**
- * A server stands for election, by voting for itself, once words pass both ways between it and a majority that knows no more. It gets the
- * votes of those. So wherever a majority has all links among itself somebody stands, and the best of all who stand gets a majority's votes.
- * A vote only ever gets better within a round, so that the exchange of votes ends. Answers whether it has.
+ * Updates this server's vote to the best candidate and returns whether it changed. A server becomes a
+ * candidate once it has two-way contact with a majority whose histories are no newer than its own. Any fully
+ * connected majority therefore has a candidate. Votes only improve within a round, so the election
+ * terminates.
  */
 function updateVote(step: Step, role: LookingRole): boolean {
   const { state, now } = step;
@@ -184,7 +198,8 @@ function updateVote(step: Step, role: LookingRole): boolean {
   const own = { leader: self, ...ownHistory(state) };
   const reached = Object.entries(role.heard).filter(([, { hears }]) => hears);
   const behind = reached.filter(([, { history }]) => compareHistories(history, own) <= 0);
-  // A leader writes before it asks for promises: a server whose disk hangs makes way for another.
+  // A leader must write before it requests promises, so a server with pending writes leaves the candidacy to
+  // others.
   const isWritten = durability.durableWrite === durability.lastWrite;
   const candidates = reached.flatMap(([node, { vote }]) => (vote?.leader === node ? [vote] : []));
   const mayBeCandidate = voters.includes(self) && isWritten && now >= inVain.untilMs;
@@ -200,7 +215,10 @@ function updateVote(step: Step, role: LookingRole): boolean {
   return true;
 }
 
-/** Once a quorum votes for this server it leads; after a tick, since somebody better may be about to stand, unless all vote for it. */
+/**
+ * Becomes leader once a quorum votes for this server. Unless all connected voters agree, it first waits one
+ * tick for a better candidate.
+ */
 function countVotes(step: Step, role: LookingRole): void {
   const { state, effects } = step;
   const { self, linked, voters, options } = state;

@@ -5,7 +5,7 @@ import { parseOptions, type ZabOptions } from './options.js';
 import { reportRules } from './report-rules.js';
 import { sayings } from './sayings.js';
 
-/** What pages ask of ZAB. */
+/** ZAB's manifest: the metadata that pages need without loading the implementation. */
 export const facts = {
   name: 'zab',
   kind: 'log',
@@ -19,6 +19,6 @@ export const facts = {
   parseOptions,
   forgery: { strategies: strategiesWhereTrusted },
   bears: {},
-  // ZAB trusts its servers: nothing in it has to convince third parties.
+  // ZAB trusts its servers, so no message is signed.
   rules: { ofReports: () => reportRules, sayings },
 } satisfies ProtocolFacts<ZabMessage, ZabOptions>;

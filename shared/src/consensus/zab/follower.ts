@@ -17,7 +17,7 @@ import type { FollowingRole } from './state.js';
 import { appendAll, commitUpTo, type Step, tickTimer, writeEpochs } from './step.js';
 import { compareZxids, nextZxid, type Zxid, zxidText } from './zxid.js';
 
-/** Phase 1, follower's side: tells the prospective leader which epoch it may not go below. */
+/** Starts discovery (phase 1) as a follower by sending its accepted epoch to the prospective leader. */
 export function follow(step: Step, leader: NodeId): void {
   const { state, now } = step;
   const role: FollowingRole = {
@@ -37,14 +37,17 @@ export function startTicking({ state, effects }: Step): void {
   effects.push({ type: 'setTimer', timer: tickTimer, afterMs: state.options.tickMs });
 }
 
-/** Whether the leader has been silent for too long. While a snapshot is being installed nothing is expected of it. */
+/** Returns whether the leader has timed out. The timeout is suspended while a snapshot is being installed. */
 export function isLeaderSilent({ state, now }: Step, { phase, heardAt }: FollowingRole): boolean {
   const { tickMs, syncLimit, initLimit } = state.options;
   const ticks = phase === 'synchronization' ? initLimit : syncLimit;
   return state.installing === null && now - heardAt > ticks * tickMs;
 }
 
-/** Repeats the request that the leader has not answered; it may have been lost. */
+/**
+ * Sends the follower's current discovery message, FOLLOWERINFO or ACKEPOCH. It is repeated until the leader
+ * responds.
+ */
 export function repeatRequest(step: Step, role: FollowingRole): void {
   const { state } = step;
   if (role.phase !== 'discovery' || state.installing !== null) return;
@@ -60,8 +63,9 @@ function ackEpochOf({ state }: Step, { epoch, to }: FollowingRole): AckEpoch {
 }
 
 /**
- * NEWEPOCH. Answers false for an epoch before one that it has promised to another. One that another was promised can still be followed
- * once it is established, but this server's word does not help it there. Repeated, it means that the leader has to begin with this one anew.
+ * Handles LEADERINFO (NEWEPOCH in the paper). Returns false if the epoch is below the accepted one or
+ * implausibly high. If this epoch was promised to another leader, the follower can still join but does not
+ * count towards the quorum of promises. A repeated message restarts discovery.
  */
 export function onLeaderInfo(step: Step, role: FollowingRole, { epoch }: LeaderInfo): boolean {
   const { state } = step;
@@ -82,7 +86,10 @@ export function onLeaderInfo(step: Step, role: FollowingRole, { epoch }: LeaderI
   return true;
 }
 
-/** Phase 2: keeps what the leader has too, and waits for the rest. Only while its history ends as the leader was told. */
+/**
+ * Handles DIFF or TRUNC (phase 2) by truncating the history to the prefix shared with the leader. It ignores
+ * the message if the history has changed since ACKEPOCH.
+ */
 export function onSynchronize(step: Step, role: FollowingRole, message: Synchronize): void {
   const { state } = step;
   const { history, commitIndex } = state;
@@ -92,9 +99,9 @@ export function onSynchronize(step: Step, role: FollowingRole, message: Synchron
   const held = zxidAt(history, index);
   assert(
     held !== null && compareZxids(held, keep) === 0,
-    'a leader knows what it has in common with a follower',
+    'the zxid to keep is in the follower’s history',
   );
-  assert(index >= commitIndex, 'a committed transaction is never dropped');
+  assert(index >= commitIndex, 'a committed transaction is never truncated');
   if (index < lastIndex(history)) {
     const data = { from: index + 1, to: lastIndex(history), after: zxidText(keep), last: zxidText(last) };
     note(step, 'history-truncated', data);
@@ -103,7 +110,10 @@ export function onSynchronize(step: Step, role: FollowingRole, message: Synchron
   enterSynchronization(step, role);
 }
 
-/** Its history is a part of the leader's from now on. A follower that had taken the epoch before needs no NEWLEADER again. */
+/**
+ * Enters the synchronization phase once the history is a prefix of the leader's. A follower that has already
+ * adopted the epoch skips NEWLEADER.
+ */
 function enterSynchronization(step: Step, role: FollowingRole): void {
   role.phase = 'synchronization';
   if (step.state.epochs.currentEpoch === role.epoch) enterBroadcast(step, role);
@@ -121,7 +131,7 @@ function enterBroadcast(step: Step, role: FollowingRole): void {
   tellLeader(step);
 }
 
-/** SNAP: all that it holds gives way to the leader's store. */
+/** Handles SNAP by replacing the store and the whole history with the leader's snapshot. */
 export function onSnap(step: Step, role: FollowingRole, message: Snap): void {
   const { state, effects } = step;
   const { history, commitIndex } = state;
@@ -138,11 +148,14 @@ export function onSnap(step: Step, role: FollowingRole, message: Snap): void {
   effects.push({ type: 'installSnapshot', index, meta, ops });
 }
 
-/** The store stands at the snapshot, and so does the disk. */
+/**
+ * Resets the history to the snapshot and resumes synchronization once the snapshot is in the store and on
+ * disk.
+ */
 export function onSnapshotInstalled(step: Step): void {
   const { state } = step;
   const { installing, history, durability, role } = state;
-  assert(installing !== null, 'a snapshot that was installed had been asked for');
+  assert(installing !== null, 'a snapshotInstalled event follows an installSnapshot effect');
   const { index, meta } = installing;
   startAt(state, installing);
   resetTo(history, index, { zxid: meta.zxid });
@@ -153,14 +166,20 @@ export function onSnapshotInstalled(step: Step): void {
   enterSynchronization(step, role);
 }
 
-/** It was damaged or not what its message said: nothing has changed, and the leader is asked again. */
+/**
+ * Abandons a snapshot that was corrupt or did not match its message, and returns to discovery to request
+ * another.
+ */
 export function onSnapshotRejected({ state }: Step): void {
   const { role } = state;
   state.installing = null;
   if (role.name === 'following') role.phase = 'discovery';
 }
 
-/** Takes transactions in their order alone. What is missing before them the leader finds out by its next ping. */
+/**
+ * Appends and acknowledges proposed transactions. Proposals after a gap are ignored, and the leader detects
+ * the gap with its next ping.
+ */
 export function onPropose(step: Step, role: FollowingRole, { index, transactions }: Propose): void {
   const { state } = step;
   const next = lastIndex(state.history) + 1;
@@ -170,7 +189,10 @@ export function onPropose(step: Step, role: FollowingRole, { index, transactions
     acknowledge(step, role, appendAll(step, missing));
 }
 
-/** Only a liar proposes otherwise; what it would leave behind no honest leader could go on from. */
+/**
+ * Returns whether the zxids continue the history without a gap or a future epoch. Only a Byzantine leader
+ * violates this, and no correct leader could extend the result.
+ */
 function areInOrder(last: Zxid, transactions: readonly Transaction[], epoch: Reign): boolean {
   let before = last;
   return transactions.every(({ zxid }) => {
@@ -180,7 +202,10 @@ function areInOrder(last: Zxid, transactions: readonly Transaction[], epoch: Rei
   });
 }
 
-/** NEWLEADER: the epoch is taken once all that it begins with is here, and acknowledged once both are on disk. */
+/**
+ * Handles NEWLEADER. The follower adopts the epoch once it has the whole initial history, and acknowledges
+ * when both are durable.
+ */
 export function onNewLeader(step: Step, role: FollowingRole, { epoch, index }: NewLeader): void {
   const { state } = step;
   const { epochs, history } = state;
@@ -193,7 +218,7 @@ export function onNewLeader(step: Step, role: FollowingRole, { epoch, index }: N
   acknowledge(step, role);
 }
 
-/** Everything up to there is committed, as far as it has come here. */
+/** Commits transactions up to `index`, or up to the end of the local history if that is shorter. */
 export function onCommit(step: Step, role: FollowingRole, { index }: Pick<Commit, 'index'>): void {
   if (role.phase === 'discovery' || step.state.installing !== null) return;
   commitUpTo(step, Math.min(index, lastIndex(step.state.history)));
@@ -206,7 +231,7 @@ export function onPing(step: Step, role: FollowingRole, { round, committed }: Pi
   acknowledge(step, role);
 }
 
-/** What is on disk, or will be with `write`. */
+/** Acknowledges the durable history. If `write` is given, the ACK waits for that write and includes it. */
 function acknowledge(step: Step, role: FollowingRole, write = 0): void {
   const { history, durability, epochs, installing } = step.state;
   const index = write > 0 ? lastIndex(history) : durability.durableIndex;

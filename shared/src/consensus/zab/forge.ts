@@ -12,8 +12,8 @@ import type { Transaction } from './history.js';
 import type { AckEpoch, Notification, ZabMessage } from './messages.js';
 
 /**
- * How ZAB's messages are made lies. Nothing in it is signed and everybody is believed: one liar is enough to break it, as a leader that
- * gives two followers different transactions under one zxid, or as a follower that acknowledges what it does not keep.
+ * Mutates ZAB messages for a Byzantine node. Nothing is signed, so one node can violate safety by sending
+ * different transactions with the same zxid, or by acknowledging transactions that it has not stored.
  */
 export const forgery: Forgery<ZabMessage> = {
   wordOf,
@@ -57,7 +57,10 @@ function forge(message: ZabMessage, lie: Lie, { random }: LiarContext): ZabMessa
   }
 }
 
-/** The commands change places under the same zxids; a single one comes with another byte at its end, the same for all who hear this story. */
+/**
+ * Reverses the commands and keeps the zxids in place. A single command gets a different last byte instead,
+ * the same for all recipients.
+ */
 function inOtherOrder(transactions: readonly Transaction[]): readonly Transaction[] {
   const commands = transactions.map(({ command }) => command);
   return transactions.map(({ zxid, command }) => {
@@ -76,14 +79,14 @@ function garbled({ zxid, command }: Transaction, random: RandomState): Transacti
   return { zxid, command: otherBytes(command, random) };
 }
 
-/** Keeps quiet about what it has: who believes it may lead without what was committed. */
+/** Reports an empty history, which can elect a leader that lacks committed transactions. */
 function withoutMost<Message extends Notification | AckEpoch>(message: Message): Message {
   const zxid = { epoch: 0, counter: 0 };
   if (message.type === 'ackEpoch') return { ...message, currentEpoch: 0, last: zxid };
   return { ...message, history: { epoch: 0, zxid } };
 }
 
-/** Promises every epoch, and says that it holds whatever it was sent. */
+/** Promises every epoch and acknowledges every proposal without storing it. */
 function agree(message: ZabMessage): readonly ZabMessage[] {
   switch (message.type) {
     case 'leaderInfo': {

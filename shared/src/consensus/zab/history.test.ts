@@ -6,7 +6,7 @@ import { beforeAll, compareZxids, nextZxid, type Zxid } from './zxid.js';
 
 const command = Uint8Array.of(1);
 
-/** A history of so many transactions in each epoch, from 1 on. */
+/** Builds a history with `counts[i]` transactions in epoch i + 1. */
 function historyOf(counts: readonly number[]): History {
   const history: History = createLog({ zxid: beforeAll });
   counts.forEach((count, i) => {
@@ -19,7 +19,7 @@ function historyOf(counts: readonly number[]): History {
 const counts = fc.array(fc.nat({ max: 4 }), { maxLength: 5 });
 const zxids: fc.Arbitrary<Zxid> = fc.record({ epoch: fc.nat({ max: 6 }), counter: fc.nat({ max: 5 }) });
 
-test('a history knows the last of its transactions that is not after another history’s last', () => {
+test('finds the last transaction at or before a given zxid', () => {
   fc.assert(
     fc.property(counts, zxids, fc.nat({ max: 20 }), (given, zxid, compacted) => {
       const history = historyOf(given);
@@ -32,23 +32,23 @@ test('a history knows the last of its transactions that is not after another his
   );
 });
 
-test('a history keeps its epochs as runs', () => {
+test('run-length encodes the epochs of a history', () => {
   expect(historyOf([3, 0, 2]).runs).toEqual([
     [1, 1],
     [4, 3],
   ]);
 });
 
-test('each epoch counts from 1 on', () => {
+test('restarts the zxid counter at 1 in each epoch', () => {
   expect(nextZxid({ epoch: 2, counter: 7 }, 2)).toEqual({ epoch: 2, counter: 8 });
   expect(nextZxid({ epoch: 2, counter: 7 }, 3)).toEqual({ epoch: 3, counter: 1 });
 });
 
-test('a transaction counts for its command and 48 bytes', () => {
+test('estimates a transaction’s size as its command plus 48 bytes', () => {
   expect(historyOf([2]).sizes).toEqual([49, 49]);
 });
 
-test('a history refuses what is not after its last transaction', () => {
+test('throws when an appended zxid is not after the last one', () => {
   const again = (): unknown => append(historyOf([2]), { zxid: { epoch: 1, counter: 2 }, command });
-  expect(again).toThrow('zxids rise');
+  expect(again).toThrow('strictly increasing');
 });

@@ -2,41 +2,44 @@ import { assert, type Index, type Reign } from '../../core/index.js';
 import { appendEntry, type Log, lastIndex, lastPosition, positionAt } from '../log/index.js';
 import { compareZxids, type Zxid } from './zxid.js';
 
-/** How a server's history ends: the epoch that it has taken last (f.a), and its last transaction. */
+/** Describes how up to date a server is: its current epoch (f.a in the paper) and its last zxid. */
 export type HistoryEnd = { readonly epoch: Reign; readonly zxid: Zxid };
 
-/** Above 0 where `a` has more of what may be committed: the later epoch wins, then the later transaction. */
+/**
+ * Compares two histories by epoch and then by last zxid. The result is positive if `a` is more up to date.
+ */
 export function compareHistories(a: HistoryEnd, b: HistoryEnd): number {
   return a.epoch - b.epoch || compareZxids(a.zxid, b.zxid);
 }
 
-/** A change of the store, in its sessions' envelope; ZAB never looks inside. */
+/** A ZAB transaction: a zxid and an encoded store command, which is opaque to ZAB. */
 export type Transaction = { readonly zxid: Zxid; readonly command: Uint8Array };
 
-/** Transactions by their places in it, which disk and store know them by. */
+/** A server's log of transactions. The disk and the store address them by index. */
 export type History = Log<{ readonly zxid: Zxid }, Transaction>;
 
 export function lastZxid(history: History): Zxid {
   return lastPosition(history).zxid;
 }
 
-/** The zxid at `index`, or null where the history knows none: before its offset or after its end. */
+/** Returns the zxid at `index`, or null if `index` is before the history's offset or beyond its end. */
 export function zxidAt(history: History, index: Index): Zxid | null {
   return positionAt(history, index)?.zxid ?? null;
 }
 
-/** What a transaction takes in a message beside its command, at most. */
+/** Upper bound on the bytes that a transaction adds to its command in a message. */
 const fieldsBytes = 48;
 
 export function append(history: History, transaction: Transaction): Index {
-  assert(compareZxids(transaction.zxid, lastZxid(history)) > 0, 'zxids rise along a history');
+  assert(compareZxids(transaction.zxid, lastZxid(history)) > 0, 'zxids in a history are strictly increasing');
   const { zxid, command } = transaction;
   return appendEntry(history, transaction, zxid.epoch, fieldsBytes + command.length);
 }
 
 /**
- * The place of the last transaction that is not after `zxid`; null where the history no longer reaches back so far. Two histories of which
- * one ends with `zxid` are equal up to there: an epoch's transactions come from one leader, in their order, on top of what it began with.
+ * Returns the index of the last transaction at or before `zxid`, or null if it has been compacted. A history
+ * that ends with `zxid` matches this one up to that index, because each epoch has a single leader that
+ * proposes in order.
  */
 export function lastUpTo(history: History, zxid: Zxid): Index | null {
   if (compareZxids(zxid, history.covered.zxid) < 0) return null;

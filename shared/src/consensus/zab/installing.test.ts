@@ -21,7 +21,7 @@ const snap = { type: 'snap', epoch: 3, of: beforeAll, index: 7, zxid: zxid(2, 4)
 const receive = (a: Server, change: Partial<Snap> = {}) =>
   a.step({ type: 'deliver', from: 'c', message: { ...snap, ...change }, snapshot: {} });
 
-/** A follower that installs a snapshot up to 7, and holds one transaction that was never committed. */
+/** Creates a follower with one uncommitted transaction that is installing a snapshot up to index 7. */
 function installing(): Server {
   const a = solo(undefined, { snapshotEveryTransactions: 1 });
   a.start('b', 'c');
@@ -34,8 +34,8 @@ function installing(): Server {
   return a;
 }
 
-describe('while a follower installs a snapshot', () => {
-  test('it takes no transactions, no epoch, no commits and no other snapshot, and asks for nothing', () => {
+describe('a follower that is installing a snapshot', () => {
+  test('ignores proposals, NEWLEADER, commits and other snapshots, and sends no requests', () => {
     const a = installing();
     a.deliver('c', propose(3, 2, transaction(3, 1)));
     expect(lastIndex(a.state.history)).toBe(1);
@@ -50,14 +50,14 @@ describe('while a follower installs a snapshot', () => {
     expect(sentTo(a.fire('tick', 50), 'c')).toEqual([]);
   });
 
-  test('it acknowledges nothing that it held before: that may be no part of the leader’s history', () => {
+  test('acknowledges none of its old history', () => {
     const a = installing();
     expect(sentTo(a.deliver('c', { type: 'ping', epoch: 3, round: 1, committed: 0 }), 'c')).toEqual([
       ack({ epoch: 3, follows: false, index: 0, next: 8, round: 1 }),
     ]);
   });
 
-  test('it takes no snapshot of its own, nor begins to install one while it takes its own', () => {
+  test('never takes and installs snapshots at the same time', () => {
     const executed = {
       type: 'executed',
       digest: '',
@@ -76,20 +76,20 @@ describe('while a follower installs a snapshot', () => {
     expect(receive(b, { of: zxid(3, 1) })).toEqual([]);
   });
 
-  test('it does not leave its leader: until the store stands nobody could say what it holds', () => {
+  test('stays with its leader until the installation ends', () => {
     const a = installing();
     expect(a.fire('tick', 60_000)).toEqual([{ type: 'setTimer', timer: 'tick', afterMs: 50 }]);
     a.deliver('c', notification({ round: 9 }));
     a.step({ type: 'peerDown', peer: 'c' });
     expect(a.state.role.name).toBe('following');
     a.step({ type: 'snapshotInstalled', index: 7 });
-    // From then on it listens again.
+    // The leader timeout starts again when the installation ends.
     expect(reasons(a.fire('tick', 2_000))).toEqual([]);
     expect(reasons(a.fire('tick', 1))).toEqual(['leader-silent']);
   });
 });
 
-test('a follower installs no snapshot that does not fit: for another history, or of what it has committed', () => {
+test('a follower ignores a snapshot that is meant for another history or is already committed', () => {
   const a = solo();
   a.start('b', 'c');
   synchronize(a, 'c', 3);
@@ -105,13 +105,13 @@ test('a follower installs no snapshot that does not fit: for another history, or
       type: 'installSnapshot',
       index: 3,
       meta: { zxid: zxid(2, 4), compactedIndex: 3, compactedZxid: zxid(2, 4) },
-      // All that it held gives way.
+      // The whole existing history is discarded.
       ops: [{ kind: 'truncateFrom', index: 1 }],
     },
   ]);
 });
 
-test('a snapshot without its bytes says nothing', () => {
+test('a follower ignores a SNAP message without snapshot data', () => {
   const a = solo();
   a.start('b', 'c');
   accept(a, 'c', 3);

@@ -31,7 +31,7 @@ type NodeMemory = {
   readonly mirror: DiskMirror;
   epochs: Epochs;
   isLeader: boolean;
-  /** The epoch that it would lead, from its phase 2 on; 0 for none. */
+  /** The epoch that the node is leading, from phase 2 onwards, or 0. */
   leads: Reign;
   offset: Index;
   commitIndex: Index;
@@ -43,20 +43,26 @@ type Delivered = { readonly epoch: Reign; readonly command: Uint8Array | null };
 type Logged = { readonly transaction: Transaction; readonly before: Zxid };
 type Found = readonly [rule: RuleName, why: string];
 
-/** Costs what a step touches: transactions appended and committed, never a whole history. */
+/**
+ * Checks ZAB's safety invariants after each step. The cost depends on the transactions that the step appends
+ * or commits, not on the history's length.
+ */
 export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
   readonly rules = rules;
   readonly #voters: readonly NodeId[];
   readonly #nodes = new Map<NodeId, NodeMemory>();
   readonly #leaders = new Map<Reign, NodeId>();
-  /** To whom each node has promised an epoch; the newest ones. */
+  /** The leader to which each node has promised each recent epoch. */
   readonly #promised = new Map<string, NodeId>();
-  /** What has been in any history, by place; forgotten once every node has compacted it. */
+  /**
+   * Every transaction that has appeared in any history, by index. An index is pruned once all nodes have
+   * compacted it.
+   */
   readonly #logged = new Map<Index, Logged[]>();
-  /** By epoch and node; of the newest epochs. */
+  /** The last durable index of each node in each recent epoch. */
   readonly #held = new Map<Reign, Map<NodeId, Index>>();
   readonly #delivered = new Map<Index, Delivered>();
-  /** The last that a leader has counted as committed, and in which epoch. */
+  /** The highest transaction that any leader has committed, and the epoch in which it was committed. */
   #counted: { readonly index: Index; readonly zxid: Zxid; readonly epoch: Reign } = {
     index: 0,
     zxid: beforeAll,
@@ -99,7 +105,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
 
   afterCrash(node: NodeId): void {
     const memory = this.#memoryOf(node);
-    // A write under way may reach the disk or not: the next start's image tells.
+    // A write in progress may or may not survive. The next `start` event shows which did.
     memory.mirror.pending.length = 0;
     memory.isLeader = false;
   }
@@ -113,7 +119,10 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     return memory;
   }
 
-  /** A promise counts once it is on disk: nobody has heard of it before. */
+  /**
+   * Checks that each epoch is promised to only one leader. A promise counts once it is durable, because it is
+   * not sent earlier.
+   */
   #checkPromised(node: NodeId, written: readonly WrittenValue[]): Found | null {
     for (const { key, value } of written) {
       if (key !== epochsKey) continue;
@@ -129,7 +138,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     return null;
   }
 
-  /** Phase 2 begins with the promises of a quorum. */
+  /** Checks that a leader enters phase 2 only with the promises of a quorum. */
   #checkQuorum(node: NodeId, memory: NodeMemory, { role }: ZabState): Found | null {
     if (role.name !== 'leading' || role.phase === 'discovery' || memory.leads === role.epoch) return null;
     const { epoch } = role;
@@ -143,12 +152,12 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     if (role.name !== 'leading' || role.phase !== 'broadcast' || memory.isLeader) return null;
     const { epoch, initialIndex } = role;
     const other = this.#leaders.get(epoch) ?? node;
-    if (other !== node) return ['one-leader-an-epoch', `${other} and ${node} both lead epoch ${epoch}`];
+    if (other !== node) return ['one-leader-an-epoch', `${other} and ${node} are both leaders of epoch ${epoch}`];
     this.#leaders.set(epoch, node);
     const holders = this.#holdersOf(epoch, initialIndex);
     if (holders.length < majority(this.#voters.length)) {
       const who = holders.join(', ');
-      return ['epoch-needs-quorum', `only (${who}) have taken epoch ${epoch} with all up to ${initialIndex}`];
+      return ['epoch-needs-quorum', `only (${who}) have adopted epoch ${epoch} with its history up to ${initialIndex}`];
     }
     const { index, zxid, epoch: counted } = this.#counted;
     if (counted >= epoch || index <= history.offset) return null;
@@ -159,12 +168,12 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
   }
 
   /**
-   * How far a node's history was on disk while it had taken an epoch. It may have gone on to a later one since, and its word of then still
-   * counts: the later leader has heard of all that it held.
+   * Records a node's durable index in its current epoch. The record still counts after the node moves to a
+   * later epoch, because that epoch's leader has learned of its history.
    */
   #rememberHeld(node: NodeId, { mirror }: NodeMemory): void {
     const { acceptedEpoch, currentEpoch } = epochsOn(mirror);
-    // What has come since it promised a later epoch is the later leader's.
+    // Transactions received after promising a later epoch belong to the later leader.
     if (currentEpoch === 0 || currentEpoch !== acceptedEpoch) return;
     let held = this.#held.get(currentEpoch);
     if (held === undefined) {
@@ -175,7 +184,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     held.set(node, Math.max(held.get(node) ?? 0, lastIndexHeldBy(mirror, 0)));
   }
 
-  /** Who had taken this epoch with all up to `index`. */
+  /** Returns the voters whose history was durable up to `index` while they were in `epoch`. */
   #holdersOf(epoch: Reign, index: Index): readonly NodeId[] {
     const held = this.#held.get(epoch);
     return this.#voters.filter((voter) => (held?.get(voter) ?? -1) >= index);
@@ -202,7 +211,10 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     return null;
   }
 
-  /** By induction: if equal zxids always have equal contents, places and predecessors, whole prefixes are equal. */
+  /**
+   * Checks prefix consistency by induction: transactions with the same zxid and index must have the same
+   * command and predecessor.
+   */
   #checkAppended(
     node: NodeId,
     { role }: ZabState,
@@ -225,11 +237,11 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
         compareZxids(same.before, before) === 0 && equalBytes(same.transaction.command, command);
       return isEqual
         ? null
-        : ['prefix-consistency', `two histories hold ${name} at ${index}, and differ up to it`];
+        : ['prefix-consistency', `two histories contain ${name} at ${index}, but differ at or before it`];
     }
     logged.push({ transaction, before });
     const isProposed = role.name === 'leading' && role.phase === 'broadcast' && role.epoch === zxid.epoch;
-    return isProposed ? null : ['integrity', `${node} holds ${name}, which nobody has proposed`];
+    return isProposed ? null : ['integrity', `${node} has ${name}, which no leader has proposed`];
   }
 
   #checkCommit(node: NodeId, memory: NodeMemory, state: ZabState): Found | null {
@@ -243,7 +255,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     const holders = this.#holdersOf(role.epoch, commitIndex);
     if (holders.length < majority(this.#voters.length)) {
       const who = holders.join(', ');
-      return ['commit-needs-quorum', `${node} commits ${commitIndex}, which only (${who}) hold in its epoch`];
+      return ['commit-needs-quorum', `${node} commits ${commitIndex}, which is durable in its epoch only on (${who})`];
     }
     if (commitIndex > this.#counted.index) this.#counted = { index: commitIndex, zxid, epoch: role.epoch };
     return null;
@@ -261,7 +273,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
         if (before.epoch !== epoch || !equalBytes(before.command ?? none, command ?? none))
           return [
             'agreement',
-            `transaction ${index} is delivered as one of epoch ${before.epoch} and of ${epoch}`,
+            `transaction ${index} is delivered with both epoch ${before.epoch} and epoch ${epoch}`,
           ];
       }
     }
@@ -280,9 +292,12 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
 }
 
 const none = new Uint8Array();
-/** An old leader that was away may still count what it has heard in its own. */
+/**
+ * Number of epochs for which durable indexes are retained. A deposed leader may still commit with
+ * acknowledgements from its own epoch.
+ */
 const epochsMax = 256;
-/** Promises that are remembered: an epoch is over long before. */
+/** Maximum number of promises retained. An epoch ends long before its promises are evicted. */
 const promisesMax = 1_024;
 
 function epochsOn({ values }: DiskMirror): Epochs {
@@ -302,7 +317,7 @@ function freshMemory(): NodeMemory {
   };
 }
 
-/** A new life: what counts for "never back" is what the last one had made durable. */
+/** Resets a node's record after a restart. Monotonicity is then checked against the durable state only. */
 function forgetVolatile(memory: NodeMemory, state: ZabState): void {
   memory.epochs = epochsOn(memory.mirror);
   memory.isLeader = false;
@@ -313,14 +328,17 @@ function forgetVolatile(memory: NodeMemory, state: ZabState): void {
 
 function checkEpochs({ epochs: before }: NodeMemory, { epochs }: ZabState): Found | null {
   const { acceptedEpoch, currentEpoch } = epochs;
-  const told = `promised ${before.acceptedEpoch} and taken ${before.currentEpoch}`;
+  const told = `acceptedEpoch ${before.acceptedEpoch} and currentEpoch ${before.currentEpoch}`;
   if (acceptedEpoch < before.acceptedEpoch || currentEpoch < before.currentEpoch)
-    return ['epoch-never-back', `after it had ${told} it has ${acceptedEpoch} and ${currentEpoch}`];
+    return ['epoch-never-back', `its epochs fell from ${told} to ${acceptedEpoch} and ${currentEpoch}`];
   if (currentEpoch <= acceptedEpoch) return null;
-  return ['epoch-never-back', `it takes ${currentEpoch}, and has promised ${acceptedEpoch}`];
+  return ['epoch-never-back', `its currentEpoch ${currentEpoch} is above its acceptedEpoch ${acceptedEpoch}`];
 }
 
-/** Under an earlier epoch than it has promised a server says nothing more, and its promise is told to whom it was given. */
+/**
+ * Checks that a server sends no message in an epoch below its promise, and sends a promise only to the leader
+ * that it has recorded.
+ */
 function checkWords({ epochs }: ZabState, effects: readonly Effect<ZabMessage>[]): Found | null {
   const { acceptedEpoch, acceptedFrom } = epochs;
   for (const effect of effects) {
@@ -337,7 +355,9 @@ function checkWords({ epochs }: ZabState, effects: readonly Effect<ZabMessage>[]
   return null;
 }
 
-/** What a follower says binds it, and so does the epoch that a leader names. */
+/**
+ * Checks that the epoch and the acknowledged transactions behind each message are durable when it is sent.
+ */
 function checkPromises(mirror: DiskMirror, effects: readonly Effect<ZabMessage>[]): Found | null {
   for (const effect of effects) {
     if (effect.type !== 'send') continue;
@@ -346,14 +366,14 @@ function checkPromises(mirror: DiskMirror, effects: readonly Effect<ZabMessage>[
     if ('epoch' in message && message.epoch > held.acceptedEpoch)
       return [
         'promise-needs-disk',
-        `${message.type} of epoch ${message.epoch} leaves with ${held.acceptedEpoch} on disk`,
+        `${message.type} of epoch ${message.epoch} is sent with epoch ${held.acceptedEpoch} on disk`,
       ];
     if (message.type !== 'ack') continue;
     if (message.follows && held.currentEpoch !== message.epoch)
-      return ['promise-needs-disk', `epoch ${message.epoch} is taken with ${held.currentEpoch} on disk`];
+      return ['promise-needs-disk', `epoch ${message.epoch} is acknowledged as adopted with epoch ${held.currentEpoch} on disk`];
     const last = lastIndexHeldBy(mirror, after);
     if (message.index > last)
-      return ['promise-needs-disk', `all up to ${message.index} is acknowledged with ${last} on disk`];
+      return ['promise-needs-disk', `transactions up to ${message.index} are acknowledged with ${last} on disk`];
   }
   return null;
 }

@@ -8,7 +8,7 @@ import { ping, synchronizeFollower, tellNewLeader } from './replication.js';
 import { type Follower, type LeadingRole, type LookReason, ownHistory, type ZabState } from './state.js';
 import { type Step, writeEpochs } from './step.js';
 
-/** Phase 1, leader's side: so far a prospective one. */
+/** Starts discovery (phase 1) as the prospective leader. */
 export function lead(step: Step): void {
   const { state, now } = step;
   const role: LeadingRole = {
@@ -47,8 +47,9 @@ function newFollower(acceptedEpoch: Reign, now: number): Follower {
 }
 
 /**
- * CEPOCH. A follower that sends this twice has restarted, or the leader was out of its reach: it is synchronized from the start. One that has
- * promised a later epoch can't follow this leader; the next one begins after that.
+ * Handles FOLLOWERINFO (CEPOCH in the paper). A repeated message means that the follower restarted or lost
+ * contact, so its synchronization starts again. If a voter has promised a later epoch, the leader records it
+ * and returns a reason to step down.
  */
 export function onFollowerInfo(
   step: Step,
@@ -59,7 +60,7 @@ export function onFollowerInfo(
   const { epochs, voters } = step.state;
   if (voters.includes(from) && !admitJump(step.state, acceptedEpoch, epochs.acceptedEpoch)) return null;
   if (role.epoch > 0 && acceptedEpoch > role.epoch) {
-    // An observer finds the later leader by itself.
+    // An observer must not depose the leader. It finds the newer leader by itself.
     if (!voters.includes(from)) return null;
     writeEpochs(step, { ...epochs, acceptedEpoch, acceptedFrom: null });
     return 'later-epoch';
@@ -70,14 +71,17 @@ export function onFollowerInfo(
   return null;
 }
 
-/** Once a quorum wants to follow: an epoch after all that any of them has promised. */
+/**
+ * Proposes a new epoch, higher than any that the followers have promised, once a quorum has sent
+ * FOLLOWERINFO.
+ */
 function nameEpoch(step: Step, role: LeadingRole): void {
   const { state } = step;
   const followers = Object.entries(role.followers);
   if (followers.length + 1 < majority(state.voters.length)) return;
   const { epochs, self } = state;
   const epoch = nextCounter(epochs.acceptedEpoch, ...followers.map(([, { acceptedEpoch }]) => acceptedEpoch));
-  // Only lies lead to the last number that there is.
+  // The counter is at its maximum, which only a Byzantine node can cause.
   if (epoch === epochs.acceptedEpoch) return;
   role.epoch = epoch;
   writeEpochs(step, { ...epochs, acceptedEpoch: epoch, acceptedFrom: self });
@@ -85,7 +89,9 @@ function nameEpoch(step: Step, role: LeadingRole): void {
   for (const [node] of followers) promise(step, node, { type: 'leaderInfo', epoch });
 }
 
-/** ACK-E. A follower that comes once the leader has a quorum is synchronized at once. */
+/**
+ * Handles ACKEPOCH (ACK-E in the paper). A follower that joins after discovery is synchronized immediately.
+ */
 export function onAckEpoch(
   step: Step,
   role: LeadingRole,
@@ -102,9 +108,9 @@ export function onAckEpoch(
 }
 
 /**
- * Phase 2 begins with the promises of a quorum whose histories are no newer than the leader's: it then has all that was ever committed.
- * Votes are not enough for that: who gave one may have followed another leader since, and know more by now. Answers with why there can be
- * none: too many know more, or have promised the epoch to another.
+ * Starts phase 2 once a quorum with histories no newer than the leader's has promised, which guarantees that
+ * the leader has every committed transaction. Votes alone do not, because a voter may since have followed
+ * another leader. Returns a reason to step down if no such quorum is possible.
  */
 export function considerPromises(step: Step, role: LeadingRole): LookReason | null {
   const { state } = step;
@@ -132,14 +138,17 @@ function knowsMoreThanLeader(state: ZabState, { currentEpoch: epoch, last }: Fol
   return last !== null && compareHistories({ epoch, zxid: last }, ownHistory(state)) > 0;
 }
 
-/** Every tick: looks whether a quorum is still there, and says to all what they may have missed. */
+/**
+ * Pings the followers and repeats unanswered messages on each tick. Returns `no-quorum` if the leader has
+ * lost its quorum or discovery has stalled.
+ */
 export function onLeaderTick(step: Step, role: LeadingRole): LookReason | null {
   const { state, now } = step;
   const { tickMs, syncLimit, initLimit } = state.options;
   const limitMs = tickMs * (role.phase === 'synchronization' ? initLimit : syncLimit);
   const heard = Object.values(role.followers).filter(({ heardAt }) => now - heardAt <= limitMs);
   const isAlone = heard.length + 1 < majority(state.voters.length);
-  // Phase 1 takes two round trips, and a write.
+  // Discovery gets twice the limit, because it takes two round trips and a disk write.
   const isStuck = role.phase === 'discovery' && now - role.since > 2 * limitMs;
   if (isStuck || (isAlone && now - role.since > limitMs)) return 'no-quorum';
   startTicking(step);

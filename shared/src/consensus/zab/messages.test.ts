@@ -10,7 +10,7 @@ import { beforeAll } from './zxid.js';
 
 const synchronize = { type: 'synchronize', epoch: 2, of: zxid(1, 3), keep: zxid(1, 2), index: 2 } as const;
 
-/** Each message by ZooKeeper's name for it, as the screen shows it. */
+/** One example of each message, with the ZooKeeper name under which it is displayed. */
 const messages: readonly (readonly [kind: string, message: ZabMessage])[] = [
   ['Notification', notification()],
   ['Notification', notification({ state: 'leading', vote: voteFor('b'), hears: false })],
@@ -28,13 +28,13 @@ const messages: readonly (readonly [kind: string, message: ZabMessage])[] = [
   ['ClientRequests', write(1)],
 ];
 
-test.each(messages)('%s passes the wire unchanged, and not with another field', (kind, message) => {
+test.each(messages)('parses %s unchanged after encoding, and rejects malformed variants', (kind, message) => {
   expect(parseMessage(decodeValue(encodeValue(message)))).toEqual(message);
   for (const each of spoilt(message)) expect(() => parseMessage(each)).toThrow(MessageError);
   expect(describe(message).kind).toBe(kind);
 });
 
-test('a message holds one transaction at least, from the first place on, and not too many', () => {
+test('rejects a PROPOSE with no transactions, too many, or index 0', () => {
   const many = (count: number) => Array.from({ length: count }, () => transaction(1, 1));
   expect(parseMessage(propose(1, 1, ...many(transactionsMax))).type).toBe('propose');
   for (const each of [

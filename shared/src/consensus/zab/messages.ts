@@ -12,12 +12,13 @@ import type { HistoryEnd, Transaction } from './history.js';
 import { transactionsMax } from './options.js';
 import { type Zxid, zxidSchema } from './zxid.js';
 
-/** Whom a server would follow, and how that one's history ends. */
+/** A vote in ZAB's leader election: the candidate, with its current epoch and last zxid. */
 export type Vote = HistoryEnd & { readonly leader: NodeId };
 
 /**
- * Leader election: how the sender's history ends, its vote in this round (null while it knows of nobody who could lead), and whether it
- * looks for a leader or leads. `hears`: it has heard the receiver in this round.
+ * A leader election message with the sender's state, history and vote in this round. `vote` is null until the
+ * sender knows a candidate. `acked` is true if the sender has received a notification from the recipient in
+ * this round.
  */
 export type Notification = {
   readonly type: 'notification';
@@ -27,13 +28,16 @@ export type Notification = {
   readonly vote: Vote | null;
   readonly hears: boolean;
 };
-/** CEPOCH in the paper: wants to follow, and has promised to follow nobody in an epoch before this one. */
+/**
+ * FOLLOWERINFO (CEPOCH in the paper): a request to follow, with the highest epoch that the sender has
+ * promised.
+ */
 export type FollowerInfo = { readonly type: 'followerInfo'; readonly acceptedEpoch: Reign };
-/** NEWEPOCH: the epoch that its sender would lead. */
+/** LEADERINFO (NEWEPOCH in the paper): the new epoch that the prospective leader proposes. */
 export type LeaderInfo = { readonly type: 'leaderInfo'; readonly epoch: Reign };
 /**
- * ACK-E: follows nobody in an earlier epoch, and tells how its history ends. `isPromise`: it has promised this epoch to this leader, and
- * not to another one before.
+ * ACKEPOCH (ACK-E in the paper): acknowledges the new epoch and reports the follower's history. `isPromise`
+ * is false if the follower had already promised this epoch to another leader.
  */
 export type AckEpoch = {
   readonly type: 'ackEpoch';
@@ -42,7 +46,10 @@ export type AckEpoch = {
   readonly currentEpoch: Reign;
   readonly last: Zxid;
 };
-/** To a follower whose history ends with `of`: what it keeps of it. DIFF where that is all, TRUNC where it isn't. */
+/**
+ * DIFF or TRUNC: instructs a follower whose last zxid is `of` to keep its history up to `keep`. It is a DIFF
+ * if the two are equal.
+ */
 export type Synchronize = {
   readonly type: 'synchronize';
   readonly epoch: Reign;
@@ -50,7 +57,10 @@ export type Synchronize = {
   readonly keep: Zxid;
   readonly index: Index;
 };
-/** SNAP: the leader's history no longer reaches back to `of`. The host moves the snapshot itself; this arrives when all of it is there. */
+/**
+ * SNAP: accompanies a snapshot for a follower whose last zxid, `of`, the leader has compacted. The runtime
+ * delivers it once all the data has arrived.
+ */
 export type Snap = {
   readonly type: 'snap';
   readonly epoch: Reign;
@@ -58,18 +68,21 @@ export type Snap = {
   readonly index: Index;
   readonly zxid: Zxid;
 };
-/** Transactions in their order; the first is the history's `index`th. */
+/** PROPOSE: consecutive transactions, the first of which belongs at `index` in the history. */
 export type Propose = {
   readonly type: 'propose';
   readonly epoch: Reign;
   readonly index: Index;
   readonly transactions: readonly Transaction[];
 };
-/** Whoever holds the leader's history up to `index`, what it began with, takes its epoch. */
+/**
+ * NEWLEADER: asks a follower to adopt the epoch once it has the leader's initial history, which ends at
+ * `index`.
+ */
 export type NewLeader = { readonly type: 'newLeader'; readonly epoch: Reign; readonly index: Index };
 /**
- * What is on the follower's disk: the history up to `index`, and, if it `follows`, the epoch (NEWLEADER). `next` is the place after what
- * it has received. `round` repeats that of the last ping.
+ * ACK: the follower's history is durable up to `index`. `follows` means that it has durably adopted the
+ * epoch. `next` is the index that it expects next, and `round` echoes the last ping.
  */
 export type Ack = {
   readonly type: 'ack';
@@ -79,9 +92,9 @@ export type Ack = {
   readonly next: Index;
   readonly round: number;
 };
-/** Everything up to `index` is committed. */
+/** COMMIT: all transactions up to `index` are committed. */
 export type Commit = { readonly type: 'commit'; readonly epoch: Reign; readonly index: Index };
-/** Says that the leader is there, carries what may have been lost, and asks for an answer. */
+/** PING: the leader's heartbeat, which repeats the commit index and requests an ACK. */
 export type Ping = {
   readonly type: 'ping';
   readonly epoch: Reign;
@@ -89,7 +102,7 @@ export type Ping = {
   readonly committed: Index;
 };
 
-/** What servers say to each other. */
+/** A message between ZAB servers. */
 export type ServerMessage =
   | Notification
   | FollowerInfo
@@ -108,10 +121,10 @@ const number = CounterSchema;
 const historyEntries = { epoch: number, zxid: zxidSchema };
 const transactionEntries = { zxid: zxidSchema, command: commandSchema };
 
-/** As it stands in messages and on disks. */
+/** Validates a transaction in a message or on disk. */
 export const transactionSchema = v.strictObject(transactionEntries);
 
-/** Checks a decoded frame's body. Throws `MessageError` with the reason when it is no message of ZAB's. */
+/** Validates a decoded frame body as a ZAB message. Throws `MessageError` if it is invalid. */
 export const parseMessage = messageParser<ZabMessage>('ZAB', {
   ...clientSchemas,
   notification: v.strictObject({
@@ -120,7 +133,7 @@ export const parseMessage = messageParser<ZabMessage>('ZAB', {
     state: v.picklist(['looking', 'leading']),
     history: v.strictObject(historyEntries),
     vote: v.nullable(v.strictObject({ leader: NodeNameSchema, ...historyEntries })),
-    hears: v.boolean(),
+    acked: v.boolean(),
   }),
   followerInfo: v.strictObject({ type: v.literal('followerInfo'), acceptedEpoch: number }),
   leaderInfo: v.strictObject({ type: v.literal('leaderInfo'), epoch: number }),

@@ -5,7 +5,7 @@ import { lastZxid } from './history.js';
 import type { ZabState } from './state.js';
 import { zxidText } from './zxid.js';
 
-/** The epoch shown is the one that this server has promised to follow or to lead: it never falls. */
+/** Returns the server's role, leader and epoch. The epoch is `acceptedEpoch`, which never decreases. */
 export function standing({ role, epochs, leader, self, voters }: ZabState): Standing {
   const isObserving = role.name === 'following' && !voters.includes(self);
   return { role: isObserving ? 'observing' : roleOf(role), reign: epochs.acceptedEpoch, leader };
@@ -16,7 +16,7 @@ function roleOf(role: ZabState['role']): string {
   return role.name;
 }
 
-/** The part of a server's state that the screen shows. */
+/** Summarises a ZAB server's state for display. */
 export function observe(state: ZabState): Observation {
   const { history, epochs, role } = state;
   return {
@@ -41,7 +41,10 @@ export function observe(state: ZabState): Observation {
   };
 }
 
-/** Who votes as this server does; of a prospective leader, who has promised its epoch, and then who has taken it. */
+/**
+ * Returns a candidate's supporters: its voters during the election, then the servers that have promised its
+ * epoch, and then those that have adopted it.
+ */
 function votesShown({ role, self, voters }: ZabState): Pick<Observation, 'votes' | 'votesNeeded'> {
   const votesNeeded = majority(voters.length);
   if (role.name === 'looking') {

@@ -18,7 +18,7 @@ import {
 const localReads = { localReads: true };
 const voters = ['a', 'b', 'c'];
 
-/** `a` leads `b`, and `z` without a vote has all that there is. */
+/** Creates leader `a` with follower `b` and a fully synchronized observer `z`. */
 function observed(): Server {
   const a = established(voters, localReads);
   a.deliver('z', { type: 'followerInfo', acceptedEpoch: 0 });
@@ -30,7 +30,7 @@ function observed(): Server {
 const commits = (a: Server): number => a.state.commitIndex;
 
 describe('an observer', () => {
-  test('never stands for election, and follows whoever leads', () => {
+  test('never becomes a candidate, and follows the announced leader', () => {
     const z = solo(['b', 'c', 'd'], localReads);
     expect(typesTo(z.start('b', 'c', 'd'), 'b')).toContain('notification');
     for (const node of ['b', 'c', 'd']) z.deliver(node, notification({ vote: voteFor('a') }));
@@ -40,7 +40,7 @@ describe('an observer', () => {
     expect(typesTo(z.deliver('b', led), 'b')).toEqual(['followerInfo']);
   });
 
-  test('hears what is proposed and committed, and counts for neither', () => {
+  test('receives proposals and commits but does not count towards the quorum', () => {
     const a = observed();
     expect(typesTo(a.deliver('z', write(1)), 'z')).toEqual(['propose']);
     a.flush();
@@ -50,7 +50,7 @@ describe('an observer', () => {
     expect(commits(a)).toBe(1);
   });
 
-  test('does not show that its leader still leads', () => {
+  test('neither confirms reads nor keeps the leader in office', () => {
     const a = observed();
     const [ping] = sentTo(a.deliver('z', read(1)), 'b');
     const round = ping?.type === 'ping' ? ping.round : Number.NaN;
@@ -63,20 +63,20 @@ describe('an observer', () => {
     expect(a.state.role.name).toBe('looking');
   });
 
-  test('that has been in a later epoch ends no leader’s', () => {
+  test('does not depose the leader by reporting a later epoch', () => {
     const a = established(voters, localReads);
     expect(a.deliver('z', { type: 'followerInfo', acceptedEpoch: 9 })).toEqual([]);
     expect(a.state.role.name).toBe('leading');
   });
 
-  test('is heard once a leader is established, and where local reads are wanted', () => {
+  test('is accepted only by an established leader with local reads on', () => {
     const follow = { type: 'followerInfo', acceptedEpoch: 0 } as const;
     expect(elected(voters, localReads).deliver('z', follow)).toEqual([]);
     expect(established(voters).deliver('z', follow)).toEqual([]);
     expect(typesTo(established(voters, localReads).deliver('z', follow), 'z')).toEqual(['leaderInfo']);
   });
 
-  test('finds room among so many, once one of them has been silent', () => {
+  test('is ignored at the observer limit until a silent observer is dropped', () => {
     const a = established(voters, localReads);
     const looks = notification();
     for (let i = 0; i < observersMax; i++) a.deliver(`z${i}`, { type: 'followerInfo', acceptedEpoch: 0 });

@@ -1,12 +1,15 @@
 import type { NodeId } from '../../core/index.js';
 import type { Follower, LeadingRole, ZabState } from './state.js';
 
-/** Observers that a leader keeps up to date: more than a class has tabs. Who comes later reads at other servers. */
+/**
+ * Maximum number of observers that a leader keeps up to date. It exceeds a typical class size, and further
+ * tabs read from other servers.
+ */
 export const observersMax = 64;
 
 /**
- * Whether a leader deals with this server. One without a vote is an observer, and welcome once the leader is established, where its answers to local
- * reads are wanted. Any tab may claim to be one.
+ * Returns whether the leader accepts `node` as a follower or an observer. Any tab may be an observer, but
+ * only with local reads on, an established leader and a free slot.
  */
 export function isWelcome({ voters, role, options }: ZabState, node: NodeId): boolean {
   if (voters.includes(node)) return true;
@@ -14,17 +17,17 @@ export function isWelcome({ voters, role, options }: ZabState, node: NodeId): bo
   return node in role.observers || Object.keys(role.observers).length < observersMax;
 }
 
-/** Those among whom a leader knows this server. */
+/** Returns the table in which the leader tracks `node`: `followers` for a voter, otherwise `observers`. */
 export function groupOf({ voters }: ZabState, role: LeadingRole, node: NodeId): { [node: NodeId]: Follower } {
   return voters.includes(node) ? role.followers : role.observers;
 }
 
-/** All that hear what is proposed and committed. */
+/** Returns all followers and observers, which both receive proposals and commits. */
 export function learners({ followers, observers }: LeadingRole): readonly (readonly [NodeId, Follower])[] {
   return [...Object.entries(followers), ...Object.entries(observers)];
 }
 
-/** Lets go of observers that were silent for so long: another may take their place. */
+/** Removes observers that have been silent for longer than `limitMs`, to free their slots. */
 export function dropSilent({ observers }: LeadingRole, now: number, limitMs: number): void {
   for (const [node, { heardAt }] of Object.entries(observers))
     if (now - heardAt > limitMs) delete observers[node];

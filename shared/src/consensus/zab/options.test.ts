@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseOptions } from './options.js';
 
-test('a leader has as long to be established as its followers may be silent later, at least', () => {
+test('requires initLimit to be at least syncLimit', () => {
   expect(parseOptions({ syncLimit: 8, initLimit: 8 }).initLimit).toBe(8);
   expect(() => parseOptions({ syncLimit: 9, initLimit: 8 })).toThrow('syncLimit must not be above initLimit');
 });

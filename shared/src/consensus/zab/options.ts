@@ -1,32 +1,47 @@
 import { OptionsError, parseNamed } from '../../core/index.js';
 import { type ClientOptions, checkClientOptions, clientOptions } from '../client/index.js';
 
-/** Transactions in one message. */
+/** Hard limit on the number of transactions in one message. */
 export const transactionsMax = 4_096;
 
-/** Times are in ms of the lab's clock. ZooKeeper's names where it has them. */
+/** ZAB's options, with ZooKeeper's names where they exist. Durations are in milliseconds of cluster time. */
 export type ZabOptions = ClientOptions & {
-  /** A leader says this often that it is there; the limits below count in it. */
+  /** The leader's ping interval, and the unit of `syncLimit` and `initLimit`. */
   readonly tickMs: number;
-  /** After so many ticks without a word from the leader, or from a quorum, whoever follows or leads looks for a leader. */
+  /**
+   * Number of ticks without a message from the leader, or from a quorum, after which a server starts a new
+   * election.
+   */
   readonly syncLimit: number;
-  /** The same before a leader is established: its followers may have much to receive. */
+  /** Replaces `syncLimit` during synchronization, when followers may have a lot to receive. */
   readonly initLimit: number;
   readonly transactionsPerMessageMax: number;
   readonly bytesPerMessageMax: number;
-  /** Messages with transactions that one follower may leave unanswered. */
+  /** Maximum number of unacknowledged PROPOSE messages per follower. */
   readonly inflightMessagesMax: number;
   readonly snapshotEveryTransactions: number;
-  /** Transactions kept behind a snapshot, so that a follower a little behind needs none. */
+  /**
+   * Number of transactions retained after a snapshot, so that a slightly lagging follower does not need the
+   * snapshot.
+   */
   readonly snapshotTrailingTransactions: number;
-  /** Requests a leader holds unanswered, and transactions that it may have proposed without their being committed; beyond, `busy`. */
+  /**
+   * Maximum number of pending requests at the leader. Requests beyond this, or beyond `outstandingMax`
+   * uncommitted transactions, get a `busy` response.
+   */
   readonly pendingRequestsMax: number;
   readonly outstandingMax: number;
-  /** Any server answers reads from what it has applied: sequentially consistent, no more. */
+  /**
+   * Lets every server answer reads from its own store. Such reads are sequentially consistent but not
+   * linearizable.
+   */
   readonly localReads: boolean;
 };
 
-/** A silence of `tickMs * syncLimit` ends a leader: four ticks at least, of which some may be lost, and time for a write and a round trip. */
+/**
+ * The default value and valid range of each ZAB option. The minimum `syncLimit` of four ticks allows for lost
+ * pings, a disk write and a round trip.
+ */
 export const ranges = {
   tickMs: { byDefault: 50, min: 20, max: 250 },
   syncLimit: { byDefault: 8, min: 4, max: 20 },
@@ -36,14 +51,14 @@ export const ranges = {
   inflightMessagesMax: { byDefault: 8, min: 1, max: 256 },
   snapshotEveryTransactions: { byDefault: 4_096, min: 1, max: 1_000_000 },
   snapshotTrailingTransactions: { byDefault: 512, min: 0, max: 1_000_000 },
-  // Room for one request of each of some sixty clients: with less the luckiest of them would have it all the time.
+  // The minimum allows one request from each of about sixty clients. With less, some clients would starve.
   pendingRequestsMax: { byDefault: 4_096, min: 64, max: 65_536 },
   outstandingMax: { byDefault: 16_384, min: 64, max: 1_000_000 },
   localReads: false,
   ...clientOptions,
 } as const;
 
-/** Checks what a user gave and fills in defaults. Throws `OptionsError` with what to do. */
+/** Validates user-supplied ZAB options and fills in defaults. Throws `OptionsError` if they are invalid. */
 export function parseOptions(given: unknown): ZabOptions {
   const options = parseNamed('zab', ranges, given);
   const { syncLimit, initLimit } = options;

@@ -35,7 +35,7 @@ const sendersWithObservers: Senders<ZabMessage> = {
   ack: 'participant',
 };
 
-/** ZAB, as host and simulator know it. */
+/** The ZAB protocol definition, as used by the runtime and the simulator. */
 export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
   ...facts,
   instances: {

@@ -5,15 +5,18 @@ import { ping } from './replication.js';
 import type { LeadingRole } from './state.js';
 import type { Step } from './step.js';
 
-/** Takes reads. Each waits for a round of pings that begins after it came, as ZooKeeper's `sync` should: its answer is then linearizable. */
+/**
+ * Queues linearizable reads. Each waits until a quorum acknowledges a round of pings that started after it
+ * arrived, like a strict version of ZooKeeper's `sync`.
+ */
 export function addReads(step: Step, role: LeadingRole, reads: readonly PendingRead[]): void {
   role.waiting.push(...reads);
   startRound(step, role);
 }
 
 /**
- * Any server answers a local read from what it has applied, unless the client has seen more: then that one asks the leader. It needs no leader
- * for that, so who is cut off goes on answering.
+ * Serves reads from the local store, even on a partitioned server. If the client has already seen a later
+ * index, it is asked to retry at the leader.
  */
 export function readLocally(step: Step, seen: Index, { client, requests }: ClientRequests): void {
   const { state } = step;

@@ -19,8 +19,8 @@ const metaSchema = v.strictObject({
 });
 
 /**
- * Epochs and history survive; what was committed is volatile: it starts at the snapshot, where the store starts too. Throws when the disk
- * holds what ZAB never wrote.
+ * Restores the epochs and the history from disk. The commit index is volatile and restarts at the snapshot's
+ * index. Throws if the disk contents are invalid.
  */
 export function recover(state: ZabState, disk: DiskImage): void {
   const epochs = disk.values[epochsKey];

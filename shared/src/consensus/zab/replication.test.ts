@@ -21,13 +21,19 @@ import {
 } from './testing/index.js';
 import { beforeAll } from './zxid.js';
 
-/** What was sent to a follower, each by its type, and proposals by where they begin and how long they are. */
+/**
+ * Summarises the messages sent to a follower: a proposal as `[index, length]`, and any other message as its
+ * type.
+ */
 const told = (effects: readonly Effect<ZabMessage>[], to: string): readonly unknown[] =>
   sentTo(effects, to).map((message) =>
     message.type === 'propose' ? [message.index, message.transactions.length] : message.type,
   );
 
-/** A leader that has committed so many transactions with b; c wants to follow. */
+/**
+ * Creates a leader that has committed `count` transactions with `b` and has just received FOLLOWERINFO from
+ * `c`.
+ */
 function joined(count: number, options: object): Server {
   const a = established(undefined, options);
   for (let index = 1; index <= count; index++) a.deliver('z', write(index));
@@ -37,8 +43,8 @@ function joined(count: number, options: object): Server {
   return a;
 }
 
-describe('a leader', () => {
-  test('leaves no more messages unanswered than it may, and goes on with each answer', () => {
+describe('replication by a ZAB leader', () => {
+  test('limits in-flight proposals and sends more as they are acknowledged', () => {
     const a = joined(5, { transactionsPerMessageMax: 1, inflightMessagesMax: 2 });
     expect(told(a.deliver('c', ackEpoch()), 'c')).toEqual(['synchronize', [1, 1], [2, 1], 'newLeader']);
     expect(told(a.deliver('c', ack({ index: 0, next: 2 })), 'c')).toEqual([]);
@@ -49,7 +55,7 @@ describe('a leader', () => {
     ]);
   });
 
-  test('sends NEWLEADER behind all that its epoch begins with, and again with each tick until it is taken', () => {
+  test('sends NEWLEADER after the initial history and repeats it on each tick until it is acknowledged', () => {
     const a = solo(undefined, { transactionsPerMessageMax: 1, inflightMessagesMax: 1 });
     a.start('b', 'c');
     synchronize(a, 'c', 1);
@@ -71,18 +77,18 @@ describe('a leader', () => {
     a.deliver('b', ack({ epoch: 2, index: 2, next: 3 }));
     expect(a.state.leader).toBe('a');
     expect(typesTo(a.fire('tick', 50), 'b')).toEqual(['ping']);
-    // What follows is counted from 1 on.
+    // The new epoch's counter starts at 1.
     expect(sentTo(a.deliver('z', write(1)), 'b')).toMatchObject([{ transactions: [{ zxid: zxid(2, 1) }] }]);
   });
 
-  test('proposes to those that have acknowledged its epoch, though they have not taken it yet, and to nobody else', () => {
+  test('sends proposals to a follower from its ACKEPOCH onwards, even before it adopts the epoch', () => {
     const a = joined(0, {});
     expect(told(a.deliver('z', write(1)), 'c')).toEqual([]);
     expect(told(a.deliver('c', ackEpoch()), 'c')).toEqual(['synchronize', [1, 1], 'newLeader']);
     expect(told(a.deliver('z', write(2)), 'c')).toEqual([[2, 1]]);
   });
 
-  test('says how it brings each follower up to date', () => {
+  test('records in the trace whether it synchronizes a follower by DIFF, TRUNC or SNAP', () => {
     const notes = (effects: readonly Effect<ZabMessage>[]): readonly unknown[] =>
       effects.flatMap((effect) =>
         effect.type === 'note' && effect.code === 'synchronizes' ? [effect.data] : [],
@@ -102,7 +108,7 @@ describe('a leader', () => {
     ]);
   });
 
-  test('asks with each tick for what has not been answered', () => {
+  test('repeats unanswered LEADERINFO and NEWLEADER messages on each tick', () => {
     const a = joined(0, {});
     expect(sentTo(a.fire('tick', 50), 'c')).toEqual([{ type: 'leaderInfo', epoch: 1 }]);
     a.deliver('c', ackEpoch());
@@ -112,13 +118,13 @@ describe('a leader', () => {
     ]);
   });
 
-  test('repeats what a follower is to keep when it is asked again, and none of what follows', () => {
+  test('resends only the DIFF for a duplicate ACKEPOCH', () => {
     const a = joined(2, {});
     expect(told(a.deliver('c', ackEpoch()), 'c')).toEqual(['synchronize', [1, 2], 'newLeader']);
     expect(told(a.deliver('c', ackEpoch()), 'c')).toEqual(['synchronize']);
   });
 
-  test('tells of commits only those whose history is a part of its own', () => {
+  test('sends COMMIT only to followers that are being synchronized', () => {
     const a = joined(0, {});
     a.deliver('z', write(1));
     a.flush();
@@ -126,24 +132,24 @@ describe('a leader', () => {
     expect([typesTo(effects, 'b'), typesTo(effects, 'c')]).toEqual([['commit'], []]);
   });
 
-  test('sends nothing again to a follower that has received all, though its disk has not', () => {
+  test('resends nothing to a follower that has received everything but not yet persisted it', () => {
     const a = joined(2, {});
     a.deliver('c', ackEpoch());
     a.fire('tick', 50);
     expect(told(a.deliver('c', ack({ follows: false, next: 3, round: 2 })), 'c')).toEqual([]);
   });
 
-  test('passes over what it was about to send again once an answer says that it is there', () => {
+  test('skips retransmitting transactions that a later ACK covers', () => {
     const a = joined(3, { transactionsPerMessageMax: 1, inflightMessagesMax: 1 });
     a.deliver('c', ackEpoch());
     a.fire('tick', 50);
     const lost = ack({ follows: false, next: 1, round: 2 });
     expect(told(a.deliver('c', lost), 'c')).toEqual([[1, 1], 'newLeader']);
-    // Both had only been late.
+    // The first two transactions were only delayed.
     expect(told(a.deliver('c', ack({ index: 2, next: 3 })), 'c')).toEqual([[3, 1]]);
   });
 
-  test('sends again from where a follower stands, once it has answered a ping that was sent after', () => {
+  test('resends from a follower’s next index only after it answers a ping sent after the proposals', () => {
     const a = joined(4, { transactionsPerMessageMax: 1 });
     a.deliver('c', ackEpoch());
     a.fire('tick', 50);
@@ -154,7 +160,7 @@ describe('a leader', () => {
     ]);
   });
 
-  test('sends a snapshot once at a time, and again when it did not get there', () => {
+  test('sends one snapshot at a time and retries after a failed transfer', () => {
     const options = { snapshotEveryTransactions: 2, snapshotTrailingTransactions: 0 };
     const a = joined(2, options);
     a.step({ type: 'executed', digest: '', outcomes: [{ index: 2, result: new Uint8Array() }] });
@@ -168,14 +174,14 @@ describe('a leader', () => {
     expect(sends(a.deliver('c', ackEpoch()))).toEqual([snap]);
   });
 
-  test('takes the word of a server that it had forgotten for a wish to follow', () => {
+  test('restarts discovery when it gets an ACK from a follower that it has dropped', () => {
     const a = established();
     a.step({ type: 'peerDown', peer: 'b' });
     expect(sentTo(a.deliver('b', ack()), 'b')).toEqual([{ type: 'leaderInfo', epoch: 1 }]);
     expect(a.deliver('b', ack({ epoch: 3 }))).toEqual([]);
   });
 
-  test('waits longer for its followers while they are synchronized', () => {
+  test('waits initLimit ticks for followers during synchronization', () => {
     const a = elected();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
@@ -184,7 +190,7 @@ describe('a leader', () => {
     expect(reasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
 
-  test('gives up when a majority wants to follow, and none promises anything', () => {
+  test('steps down if a majority keeps sending FOLLOWERINFO but never promises', () => {
     const a = elected();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
@@ -195,12 +201,12 @@ describe('a leader', () => {
     expect(reasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
 
-  test('goes on as long as one of three answers, and counts nobody twice', () => {
+  test('steps down when only a minority has responded within syncLimit ticks', () => {
     const a = established(five);
     a.nowMs += 300;
     a.deliver('b', ack());
     expect(reasons(a.fire('tick', 100))).toEqual([]);
-    // c and d have been silent for too long by now: with b it is two of five.
+    // c and d have now timed out, which leaves only a and b out of five.
     expect(reasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
 });

@@ -7,8 +7,9 @@ import { type Step, send } from './step.js';
 import { compareZxids, type Zxid, zxidText } from './zxid.js';
 
 /**
- * Phase 2, for one follower that has acknowledged the epoch: DIFF where its history is a part of the leader's, TRUNC where it has more, SNAP
- * where the leader's no longer reaches back so far. All that it lacks follows, then NEWLEADER.
+ * Synchronizes one follower (phase 2). It sends DIFF if the follower's history is a prefix of the leader's,
+ * TRUNC if it has extra transactions, or SNAP if it needs compacted ones. The missing transactions and
+ * NEWLEADER follow.
  */
 export function synchronizeFollower(step: Step, role: LeadingRole, node: NodeId, follower: Follower): void {
   const { state } = step;
@@ -17,9 +18,9 @@ export function synchronizeFollower(step: Step, role: LeadingRole, node: NodeId,
   const keep = lastUpTo(state.history, last);
   if (keep === null) return sendSnapshot(step, role, node, follower, last);
   const zxid = zxidAt(state.history, keep);
-  assert(zxid !== null, 'a follower keeps what the leader has');
+  assert(zxid !== null, 'the common prefix is in the leader’s history');
   send(step, node, { type: 'synchronize', epoch: role.epoch, of: last, keep: zxid, index: keep });
-  // Asked again, it says so again; what was lost behind it comes to light by pings.
+  // For a repeated ACKEPOCH, resending the message above is enough. Pings detect any lost proposals.
   if (follower.isSynchronizing) return;
   const mode = compareZxids(zxid, last) === 0 ? 'DIFF' : 'TRUNC';
   const lacks = lastIndex(state.history) - keep;
@@ -36,7 +37,9 @@ function receivesFrom(follower: Follower, next: Index): void {
   follower.inflight.length = 0;
 }
 
-/** The newest snapshot, and what follows it. The host is asked once. */
+/**
+ * Starts a transfer of the latest snapshot to a follower. Later transactions are sent after it is installed.
+ */
 function sendSnapshot(
   step: Step,
   { epoch }: LeadingRole,
@@ -46,7 +49,7 @@ function sendSnapshot(
 ): void {
   const { state, effects } = step;
   const { snapshot } = state;
-  assert(snapshot !== null, 'a history is compacted only behind a snapshot');
+  assert(snapshot !== null, 'a compacted history has a snapshot');
   const { index, meta } = snapshot;
   follower.isSynchronizing = false;
   follower.fetches = index;
@@ -57,7 +60,10 @@ function sendSnapshot(
   note(step, 'synchronizes', { to: node, mode: 'SNAP', ...told });
 }
 
-/** Phase 3, and what is missing in phase 2: several messages one after the other, as many as may be unanswered. */
+/**
+ * Sends a follower the transactions that it lacks, in phase 2 or 3, pipelining up to `inflightMessagesMax`
+ * messages.
+ */
 export function replicateTo(step: Step, role: LeadingRole, node: NodeId, follower: Follower): void {
   const { history, options } = step.state;
   const { transactionsPerMessageMax, bytesPerMessageMax, inflightMessagesMax } = options;
@@ -78,14 +84,16 @@ export function replicateTo(step: Step, role: LeadingRole, node: NodeId, followe
   tellNewLeader(step, role, node, follower);
 }
 
-/** It lacks what the history no longer holds: it is asked how its own ends, as if it had just come. */
+/**
+ * Restarts discovery for a follower that needs compacted transactions, so that it reports its history again.
+ */
 function beginAnew(step: Step, { epoch }: LeadingRole, node: NodeId, follower: Follower): void {
   follower.last = null;
   follower.isSynchronizing = false;
   send(step, node, { type: 'leaderInfo', epoch });
 }
 
-/** Behind all that the epoch begins with, since a follower may take it only then. */
+/** Sends NEWLEADER once the follower has been sent the epoch's whole initial history. */
 export function tellNewLeader(step: Step, role: LeadingRole, node: NodeId, follower: Follower): void {
   const { epoch, initialIndex } = role;
   const isDue = follower.isSynchronizing && !follower.follows && follower.next > initialIndex;
@@ -94,7 +102,7 @@ export function tellNewLeader(step: Step, role: LeadingRole, node: NodeId, follo
   send(step, node, { type: 'newLeader', epoch, index: initialIndex });
 }
 
-/** Asks for an answer, by which what was lost comes to light, and by which reads know that nobody else leads. */
+/** Pings a follower. Its ACK reveals lost proposals and confirms the leadership for reads. */
 export function ping(step: Step, role: LeadingRole, node: NodeId, follower: Follower): void {
   const { epoch, round } = role;
   follower.probe ??= { round, next: follower.next };
@@ -102,8 +110,8 @@ export function ping(step: Step, role: LeadingRole, node: NodeId, follower: Foll
 }
 
 /**
- * Whoever acknowledges stands in the epoch: its history is a part of the leader's, by whichever of the things that it was sent. Not so while
- * a snapshot is on its way to it, when this is an old word, or is being installed: then its next place is not right behind what it has.
+ * Returns whether an ACK shows that the follower's history is a prefix of the leader's, so that proposals can
+ * resume. That is not the case while a snapshot is in transit or being installed.
  */
 function isStanding(
   { transfers }: ZabState,
@@ -115,7 +123,7 @@ function isStanding(
   return last !== null && !isOnItsWay && next === index + 1;
 }
 
-/** What the follower has, and what was lost on the way there: that is sent again. */
+/** Updates a follower's progress from an ACK, and rewinds its next index if proposals were lost. */
 export function onProgress(
   { state }: Step,
   role: LeadingRole,
@@ -124,7 +132,7 @@ export function onProgress(
   message: Ack,
 ): void {
   const { follows, index, next, round } = message;
-  // Only a liar holds more than the leader has sent; its claim must not bring down who hears it.
+  // Only a Byzantine follower can acknowledge more than the leader has. Ignore it instead of crashing.
   if (index > lastIndex(state.history)) return;
   follower.follows ||= follows;
   follower.index = Math.max(follower.index, index);
@@ -133,7 +141,8 @@ export function onProgress(
   follower.next = Math.max(follower.next, follower.index + 1);
   const arrived = follower.inflight.filter((last) => last > follower.index);
   follower.inflight.splice(0, follower.inflight.length, ...arrived);
-  // An answer to a later ping serves as well: pings are lost, too, and may be closer to each other than a round trip takes.
+  // A response to a later ping also counts, because pings can be lost or be sent less than a round trip
+  // apart.
   const { probe } = follower;
   if (probe === null || round < probe.round) return;
   follower.probe = null;

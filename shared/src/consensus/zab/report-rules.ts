@@ -3,7 +3,7 @@ import { type RuleName, rules } from './rules.js';
 
 const rule = (name: RuleName) => ruleNamed(rules, name);
 
-/** Those of the rules that roles, promises and digests can show to be broken. */
+/** The ZAB invariants that can be checked from the roles, promises and digests in traces. */
 export const reportRules: readonly ReportRule[] = [
   { ...rule('one-leader-an-epoch'), kind: 'leads', role: 'leading' },
   { ...rule('one-promise-an-epoch'), kind: 'votes', note: 'epoch-promised' },

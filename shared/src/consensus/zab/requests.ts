@@ -17,17 +17,20 @@ import type { LeadingRole } from './state.js';
 import { appendAll, type Step, send } from './step.js';
 import { nextZxid } from './zxid.js';
 
-/** Bytes of transactions that a leader may have proposed without their being committed. */
+/** Maximum total size of a leader's uncommitted transactions, in bytes. */
 const outstandingBytesMax = 16 * 1024 * 1024;
 
-/** A server that does not lead passes requests on to the leader, or tells the client to ask again. */
+/**
+ * Handles client requests. Local reads are served on any server. A non-leader forwards other requests, or
+ * asks the client to retry.
+ */
 export function onClientRequests(step: Step, message: ClientRequests): void {
   const { role, leader, self, voters } = step.state;
   const { client, hops, seen, requests } = message;
   if (seen !== undefined && requests.every(({ mode }) => mode === 'read'))
     return readLocally(step, seen, message);
   if (role.name === 'leading' && role.phase === 'broadcast') return take(step, role, client, requests);
-  // A leader takes from voters alone what they pass on.
+  // The leader accepts forwarded requests only from voters.
   const mayPassOn = voters.includes(self) && hops < hopsMax;
   if (leader === null || !mayPassOn) return answerRetry(step, client, requests);
   send(step, leader, { ...message, hops: hops + 1 });
@@ -48,7 +51,7 @@ function take(step: Step, role: LeadingRole, client: NodeId, requests: readonly 
   addReads(step, role, reads);
 }
 
-/** Phase 3: each change gets the next zxid, goes to the own disk and to all followers at once, in this order. */
+/** Assigns the next zxids to the writes, then persists and broadcasts them in parallel (phase 3). */
 function propose(step: Step, role: LeadingRole, client: NodeId, writes: readonly ClientRequest[]): void {
   if (writes.length === 0) return;
   const { history } = step.state;

@@ -3,24 +3,27 @@ import { rulesOf } from '../../core/index.js';
 const sentences = {
   'one-leader-an-epoch': 'At most one leader is established in an epoch.',
   'epoch-needs-quorum':
-    'A leader is established once a quorum has its epoch on disk, and all that the epoch begins with.',
-  'one-promise-an-epoch': 'A server promises an epoch to one leader, across its crashes too.',
+    'A leader is established only after a quorum has its epoch and its initial history on disk.',
+  'one-promise-an-epoch': 'A server promises an epoch to at most one leader, even across crashes.',
   'epoch-never-back':
-    'The epochs that a server has promised and taken never fall, and it takes none that it has not promised.',
+    'The accepted and current epochs of a server never decrease, and it adopts only epochs that it has promised.',
   'primary-integrity':
-    'A leader is established only with all in its history that was committed in earlier epochs.',
-  'prefix-consistency': 'Two histories that hold the same transaction are equal up to it.',
-  integrity: 'Only what the established leader of its epoch has proposed is ever in a history.',
+    'The history of an established leader contains every transaction committed in earlier epochs.',
+  'prefix-consistency': 'If two histories contain the same transaction, they are identical up to that transaction.',
+  integrity: 'Every transaction in a history was proposed by the established leader of its epoch.',
   'primary-order':
-    'Transactions of an epoch follow one another without a gap, and come after those of earlier epochs.',
-  agreement: 'No two servers deliver different transactions at the same place, and none leaves one out.',
+    'The transactions of an epoch are consecutive and come after those of earlier epochs.',
+  agreement: 'No two servers deliver different transactions at the same index, and no server skips an index.',
   'commit-needs-quorum':
-    'Only what is on the disks of a quorum that has taken the leader’s epoch is committed.',
-  'promise-needs-disk': 'No server says under an epoch, or of a place, what its disk does not hold yet.',
+    'A transaction is committed only when it is durable on a quorum that has adopted the leader’s epoch.',
+  'promise-needs-disk': 'A server sends an epoch or an acknowledgement only after it is on disk.',
   'index-order': 'snapshot <= applied <= committed <= last, at every server.',
-  'commit-never-back': 'Committed and applied never go back within one life of a server.',
+  'commit-never-back': 'The commit index and the applied index never decrease within an incarnation.',
 } as const;
 export type RuleName = keyof typeof sentences;
 
-/** The properties of the paper's sections 3 and 5, and those of an implementation. */
+/**
+ * ZAB's invariants: the properties from sections 3 and 5 of the paper, and further checks on the
+ * implementation.
+ */
 export const rules = rulesOf(sentences);

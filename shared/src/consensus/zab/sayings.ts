@@ -4,7 +4,10 @@ import type { NodeId, SayingLater } from '../../core/index.js';
 import type { ZabMessage } from './messages.js';
 import { zxidText } from './zxid.js';
 
-/** What a server may say to nobody otherwise: a zxid names one transaction, and an epoch is promised to one leader. */
+/**
+ * Extracts the claims that a correct ZAB server never contradicts: one transaction per zxid, and one promised
+ * leader per epoch.
+ */
 export function sayings(message: ZabMessage, self: NodeId): readonly SayingLater[] {
   if (message.type === 'propose')
     return message.transactions.flatMap(({ zxid, command }) =>
@@ -16,7 +19,7 @@ export function sayings(message: ZabMessage, self: NodeId): readonly SayingLater
   return [{ slot: `promise ${message.epoch}`, what: () => self }];
 }
 
-/** Enough to tell commands apart. */
+/** Length of a command's digest in bytes, which is enough to distinguish commands. */
 const digestBytes = 8;
 
 function commandDigest(command: Uint8Array): string {

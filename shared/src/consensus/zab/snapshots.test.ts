@@ -3,7 +3,7 @@ import { emptyDisk } from '../../core/index.js';
 import { lastIndex } from '../log/index.js';
 import { propose, type Server, solo, synchronize, transaction, zxid } from './testing/index.js';
 
-/** A follower that has so many transactions, all committed and given to the store. */
+/** Creates a follower with `count` transactions, all committed and passed to the store. */
 function follower(count: number, options: object): Server {
   const a = solo(undefined, options);
   a.start('b', 'c');
@@ -17,10 +17,10 @@ function follower(count: number, options: object): Server {
 const applied = (a: Server, index: number) =>
   a.step({ type: 'executed', digest: '', outcomes: [{ index, result: new Uint8Array() }] });
 
-describe('a snapshot', () => {
+describe('ZAB snapshots', () => {
   const options = { snapshotEveryTransactions: 3, snapshotTrailingTransactions: 1 };
 
-  test('is taken once enough has been applied, when the store stands exactly there', () => {
+  test('takes a snapshot once enough transactions are applied and the store has caught up', () => {
     const a = follower(4, options);
     expect(applied(a, 3)).toEqual([]);
     const meta = { zxid: zxid(1, 4), compactedIndex: 3, compactedZxid: zxid(1, 3) };
@@ -29,16 +29,16 @@ describe('a snapshot', () => {
     ]);
   });
 
-  test('lets the history before it go once it is on disk, save what the slow may need', () => {
+  test('compacts the history once the snapshot is durable, retaining trailing transactions', () => {
     const a = follower(4, options);
     applied(a, 4);
     expect(a.state.history.offset).toBe(0);
     a.step({ type: 'snapshotTaken', index: 4 });
-    expect(a.state.history).toMatchObject({ offset: 3, covered: { zxid: zxid(1, 3) } });
+    expect(a.state.history).toMatchObject({ offset: 3, offsetPosition: { zxid: zxid(1, 3) } });
     expect(lastIndex(a.state.history)).toBe(4);
   });
 
-  test('is not taken while another is, nor too soon after it', () => {
+  test('takes no snapshot while another is in progress or before the next threshold', () => {
     const a = follower(4, options);
     applied(a, 4);
     const commit = (index: number): void => {
@@ -58,14 +58,14 @@ describe('a snapshot', () => {
     expect(applied(a, 11)).toMatchObject([{ type: 'takeSnapshot', index: 11 }]);
   });
 
-  test('stands at what has been applied, which the store says', () => {
+  test('throws if the store reports an execution without results', () => {
     const a = follower(1, options);
     expect(() => a.step({ type: 'executed', digest: '', outcomes: [] })).toThrow(
-      'executes what it was given',
+      'contains at least one result',
     );
   });
 
-  test('compacts nothing where all of the history is kept', () => {
+  test('compacts nothing if the trailing limit covers the whole history', () => {
     const a = follower(3, { snapshotEveryTransactions: 3, snapshotTrailingTransactions: 3 });
     expect(applied(a, 3)).toMatchObject([{ type: 'takeSnapshot', index: 3, ops: [] }]);
   });
@@ -76,23 +76,23 @@ describe('a restarted server', () => {
   const entry = (index: number) => ({ index, value: transaction(1, index) });
   const disk = { ...emptyDisk, snapshot: { index: 3, meta }, log: [2, 3, 4].map(entry) };
 
-  test('begins with its snapshot, and with what its history holds from there on', () => {
+  test('restores its snapshot and the history after the compaction point', () => {
     const a = solo();
     a.step({ type: 'start', disk });
     expect(a.state).toMatchObject({
       commitIndex: 3,
-      handedIndex: 3,
+      dispatchedIndex: 3,
       appliedIndex: 3,
       snapshot: { index: 3, meta },
     });
-    expect(a.state.history).toMatchObject({ offset: 2, covered: { zxid: zxid(1, 2) } });
+    expect(a.state.history).toMatchObject({ offset: 2, offsetPosition: { zxid: zxid(1, 2) } });
     expect(a.state.history.entries).toEqual([transaction(1, 3), transaction(1, 4)]);
     expect(a.state.durability.durableIndex).toBe(4);
   });
 
-  test('refuses a history with a gap, or one that ends before its snapshot', () => {
+  test('throws if the stored history has a gap or ends before the snapshot', () => {
     expect(() => solo().step({ type: 'start', disk: { ...disk, log: [3, 5].map(entry) } })).toThrow('no gap');
-    expect(() => solo().step({ type: 'start', disk: { ...disk, log: [] } })).toThrow('reaches its snapshot');
+    expect(() => solo().step({ type: 'start', disk: { ...disk, log: [] } })).toThrow('reaches the snapshot index');
     const wrong = { ...disk, snapshot: { index: 3, meta: { ...meta, zxid: 4 } } };
     expect(() => solo().step({ type: 'start', disk: wrong })).toThrow();
   });

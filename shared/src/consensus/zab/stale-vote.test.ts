@@ -10,7 +10,7 @@ import { zabServer } from './zab.js';
 
 type Message = readonly [from: NodeId, to: NodeId, message: ZabMessage];
 
-/** Five servers whose links, and the messages on them, are a test's to decide. Disks write at once. */
+/** Five ZAB servers whose links and messages the test controls. Disk writes complete immediately. */
 class Cluster {
   readonly #servers = new Map(
     five.map((self) => {
@@ -20,9 +20,9 @@ class Cluster {
   );
   readonly #links = new Set<string>();
   #underWay: Message[] = [];
-  /** Why a server has begun to look for a leader: `a leader-gone`. */
+  /** Each election start as a server and a reason, such as `a leader-gone`. */
   readonly reasons: string[] = [];
-  /** What does not arrive. */
+  /** Selects the messages to hold back instead of delivering. */
   isKept: (message: Message) => boolean = () => false;
   readonly kept: Message[] = [];
 
@@ -62,7 +62,7 @@ class Cluster {
     for (const [to, message] of sent(all)) this.#underWay.push([self, to, message]);
   }
 
-  /** Until nothing is under way. */
+  /** Delivers messages until none are in flight. */
   #run(): void {
     for (let next = this.#underWay.shift(); next !== undefined; next = this.#underWay.shift()) {
       const [from, to, message] = next;
@@ -73,9 +73,9 @@ class Cluster {
   }
 }
 
-test('a server that was elected by a vote that had been taken back drops nothing that was committed since', () => {
+test('a server elected by a stale vote does not truncate transactions committed since', () => {
   const cluster = new Cluster();
-  // To a comes b's vote, and not that b takes it back; c's vote comes late.
+  // a receives the vote of b but not its later change. The vote of c is delayed.
   cluster.isKept = ([from, to, message]) => {
     const vote = message.type === 'notification' ? message.vote : null;
     return to === 'a' && vote !== null && (vote.leader === 'a') === (from === 'c');

@@ -22,10 +22,10 @@ import type { Vote } from './messages.js';
 import type { ZabOptions } from './options.js';
 import { beforeAll, type Zxid } from './zxid.js';
 
-/** The paper's phases 1 to 3. */
+/** The phases 1 to 3 of the ZAB paper. */
 export type Phase = 'discovery' | 'synchronization' | 'broadcast';
 
-/** Why a server looks for a leader. */
+/** The reason why a server has started a leader election. */
 export type LookReason =
   | 'started'
   | 'leader-silent'
@@ -37,23 +37,25 @@ export type LookReason =
   | 'behind-followers'
   | 'later-epoch';
 
-/** What a server has said in this round of the election. */
+/** The history and vote that another server has reported in the current election round. */
 export type Heard = {
   readonly history: HistoryEnd;
   readonly vote: Vote | null;
-  /** It has heard this server, too: words pass both ways. */
+  /**
+   * True if that server has also received this server's notification, so the link works in both directions.
+   */
   readonly hears: boolean;
 };
 
-/** Phase 0: looks for whom to follow. */
+/** The state of a server during leader election (phase 0). */
 export type LookingRole = {
   readonly name: 'looking';
-  /** The best that stands for election, of those that this server could follow: itself, another, or nobody yet. */
+  /** The best candidate that this server could follow, possibly itself, or null if there is none yet. */
   vote: Vote | null;
   readonly heard: { [node: NodeId]: Heard };
-  /** A quorum votes for this server, and a better one may still come. */
+  /** True while this server has a quorum of votes and waits one tick for a better candidate. */
   isSettling: boolean;
-  /** When it voted so, or last heard the server that it votes for. */
+  /** Time at which this server cast its vote or last received a message from its candidate. */
   since: number;
 };
 
@@ -61,103 +63,121 @@ export type FollowingRole = {
   readonly name: 'following';
   readonly to: NodeId;
   phase: Phase;
-  /** That the leader has named and this server has accepted; 0 before. */
+  /** The leader's epoch once this follower has accepted it, otherwise 0. */
   epoch: Reign;
   heardAt: number;
-  /** Of the last ping. */
+  /** The round number of the latest ping. */
   round: number;
 };
 
-/** What a leader knows of one that wants to follow it. */
+/** The leader's record of one follower or observer. */
 export type Follower = {
   acceptedEpoch: Reign;
-  /** How its history ended when it acknowledged the epoch; null before that. */
+  /** The follower's last zxid as reported in ACKEPOCH, or null before that message. */
   last: Zxid | null;
   currentEpoch: Reign;
   isPromised: boolean;
-  /** Where the last snapshot ends that it was sent; 0 for none. */
+  /** Index of the last snapshot sent to the follower, or 0 if none was sent. */
   fetches: Index;
-  /** It has been told what to keep, and receives what follows. */
+  /**
+   * True once the follower has been sent DIFF or TRUNC, or has installed a snapshot, and is receiving
+   * proposals.
+   */
   isSynchronizing: boolean;
-  /** It has acknowledged NEWLEADER: only now what it holds counts. */
+  /**
+   * True once the follower has acknowledged NEWLEADER. Only then do its acknowledgements count towards a
+   * commit.
+   */
   follows: boolean;
-  /** On its disk, of this leader's history. */
+  /** The highest index of this leader's history that is durable on the follower. */
   index: Index;
-  /** The next transaction to send; runs ahead of the answers. */
+  /** Index of the next transaction to send. It advances without waiting for acknowledgements. */
   next: Index;
-  /** Where the messages with transactions end that are on their way. */
+  /** The last index of each unacknowledged PROPOSE message. */
   readonly inflight: Index[];
-  /** NEWLEADER is on its way. */
+  /** True if NEWLEADER has been sent since the last tick. */
   isToldNewLeader: boolean;
   heardAt: number;
-  /** The last ping that it has answered. */
+  /** The highest ping round that the follower has acknowledged. */
   round: number;
-  /** A ping, and how much had been sent before it: whoever answers it, or a later one, with less has lost something. */
+  /**
+   * An outstanding ping and the `next` index when it was sent. A response to that or a later round with a
+   * lower `next` means that proposals were lost.
+   */
   probe: { readonly round: number; readonly next: Index } | null;
 };
 
-/** Its rounds are pings. */
+/** The state of a prospective or established leader. Its pings serve as the confirmation rounds for reads. */
 export type LeadingRole = Requests & {
   readonly name: 'leading';
   phase: Phase;
-  /** 0 until a quorum wants to follow. */
+  /** The leader's epoch, or 0 until a quorum has sent FOLLOWERINFO. */
   epoch: Reign;
   readonly followers: { [node: NodeId]: Follower };
-  /** They are kept up to date like followers, and count for nothing. */
+  /** Non-voting servers, which are replicated to like followers but never count towards a quorum. */
   readonly observers: { [node: NodeId]: Follower };
-  /** When it began to lead. */
+  /** Time at which this server became the prospective leader. */
   readonly since: number;
-  /** The history that its epoch begins with ends here. */
+  /** The last index of the history with which the epoch starts. */
   initialIndex: Index;
 };
 
 export type Role = LookingRole | FollowingRole | LeadingRole;
 
-/** What stands beside a snapshot on disk, and where the history began then: what lies before the snapshot is kept for the slow. */
+/**
+ * The metadata stored with a snapshot. The history resumes after `compactedIndex`, which may precede the
+ * snapshot because some transactions are retained for slow followers.
+ */
 export type SnapshotMeta = {
   readonly zxid: Zxid;
   readonly compactedIndex: Index;
   readonly compactedZxid: Zxid;
 };
 
-/** What must survive a crash besides the history. */
+/** The epoch state that a ZAB server persists along with its history. */
 export type Epochs = {
-  /** f.p in the paper: follows nobody in an earlier epoch. */
+  /**
+   * The highest epoch that the server has promised (f.p in the paper). It follows no leader of an earlier
+   * epoch.
+   */
   readonly acceptedEpoch: Reign;
-  /** Whose it is: an epoch is promised to one leader. */
+  /** The one leader to which `acceptedEpoch` was promised, or null. */
   readonly acceptedFrom: NodeId | null;
-  /** f.a: whose leader's history this server has taken, last. */
+  /** The epoch of the last leader whose history the server has adopted (f.a in the paper). */
   readonly currentEpoch: Reign;
 };
 
-/** Plain data. */
+/** The state of a ZAB server. It is plain data. */
 export type ZabState = JumpGuard &
   Applying<SnapshotMeta> & {
     readonly self: NodeId;
     readonly voters: readonly NodeId[];
     readonly options: ZabOptions;
     readonly random: RandomState;
-    /** Voters that it has a link to. */
+    /** The voters to which this server currently has a link. */
     readonly linked: NodeId[];
     epochs: Epochs;
     readonly history: History;
-    /** Of elections; the highest heard of. */
+    /** The highest election round that this server has seen. */
     round: number;
     role: Role;
-    /** Who is established, as far as this server knows. */
+    /** The established leader as known to this server, or null. */
     leader: NodeId | null;
-    /** How often in a row it was elected in vain, and until when it does not stand again. */
+    /**
+     * How many times in a row this server was elected but failed to lead, and the time until which it may not
+     * be a candidate.
+     */
     inVain: { readonly times: number; readonly untilMs: number };
-    /** Followers to whom the host is sending a snapshot. */
+    /** The followers to which a snapshot is being sent. */
     readonly transfers: NodeId[];
     readonly durability: Durability;
     nextQuery: number;
-    /** Local reads that the store is being asked. */
+    /** The local reads that are waiting for the store's result. */
     readonly queries: PendingQuery[];
   };
 
 export function createState({ self, voters, options, seed }: ProcessInit<ZabOptions>): ZabState {
-  assert(voters.length > 0, 'a cluster has a voter');
+  assert(voters.length > 0, 'a cluster has at least one voter');
   return {
     self,
     rejectedJumps: 0,

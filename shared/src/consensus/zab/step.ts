@@ -21,7 +21,10 @@ export function writeEpochs(step: Step, epochs: Epochs): void {
   writeHardState(step, epochsKey, epochs);
 }
 
-/** Appends to the history, in memory at once and on disk with this step's write. Answers with the write, 0 for nothing. */
+/**
+ * Appends transactions to the in-memory history and adds them to this step's write. Returns the write's id,
+ * or 0 if there are none.
+ */
 export function appendAll(step: Step, transactions: readonly Transaction[]): WriteId {
   let write = 0;
   for (const transaction of transactions)

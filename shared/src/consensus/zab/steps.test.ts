@@ -17,7 +17,7 @@ import {
 } from './testing/index.js';
 import { beforeAll } from './zxid.js';
 
-/** What happens to a server, and all that it does then, to the letter. */
+/** An action on a server, and the exact effects that it is expected to produce. */
 type Case = readonly [what: (a: Server) => Parameters<typeof told<ZabMessage>>[0], does: readonly string[]];
 
 function play(a: Server, cases: readonly Case[]): void {
@@ -30,7 +30,7 @@ const up = (peer: string) => (a: Server) => a.step({ type: 'peerUp', peer });
 const deliver = (from: string, message: ZabMessage) => (a: Server) => a.deliver(from, message);
 const fire = (timer: string, afterMs: number) => (a: Server) => a.fire(timer, afterMs);
 
-/** How long the server waits before it repeats its vote, in ms: each time anew. */
+/** Reproduces the server's first `count` random delays before resending its vote, in ms. */
 function waits(count: number): readonly number[] {
   const random = seedRandom(1, 'zab');
   return Array.from({ length: count }, () => nextInt(random, 50, 100));
@@ -38,11 +38,11 @@ function waits(count: number): readonly number[] {
 
 const nothing = 'epoch 0, zxid {epoch 0, counter 0}';
 const says = (round: number, vote: string, hears: boolean, history = nothing): string =>
-  `notification, round ${round}, state looking, history {${history}}, vote ${vote}, hears ${hears}`;
+  `notification, round ${round}, state looking, history {${history}}, vote ${vote}, acked ${hears}`;
 const itself = `{leader a, ${nothing}}`;
-const leads = `notification, round 2, state leading, history {${nothing}}, vote ${itself}, hears true`;
+const leads = `notification, round 2, state leading, history {${nothing}}, vote ${itself}, acked true`;
 
-test('a server is elected, finds followers, is established, and commits', () => {
+test('a leader emits the expected effects from election through discovery to its first commit', () => {
   const [first, second, third, fourth] = waits(4);
   const vote = voteFor('a');
   play(solo(five), [
@@ -58,7 +58,7 @@ test('a server is elected, finds followers, is established, and commits', () => 
     [deliver('b', notification({ vote })), []],
     [deliver('c', notification({ vote })), ['settle in 50 ms']],
     [deliver('c', notification({ vote })), []],
-    // Another round: all begins anew.
+    // A new round discards all votes.
     [
       deliver('b', notification({ round: 2 })),
       [
@@ -130,7 +130,7 @@ test('a server is elected, finds followers, is established, and commits', () => 
       deliver('c', ack({ epoch: 4, index: 1, next: 2 })),
       [
         'committed, first 1, last 1, term 4, holders a b c',
-        'commit, entries [{index 1, reign 4, command "A"}]',
+        'commit, entries [{index 1, epoch 4, command "A"}]',
         'b <- commit, epoch 4, index 1',
         'c <- commit, epoch 4, index 1',
       ],
@@ -142,7 +142,7 @@ test('a server is elected, finds followers, is established, and commits', () => 
   ]);
 });
 
-test('a server follows, drops what its leader lacks, takes the epoch, and applies what is committed', () => {
+test('a follower emits the expected effects as it synchronizes, commits, truncates and starts a new election', () => {
   const a = solo();
   a.start('b', 'c');
   const newLeader = { type: 'newLeader', epoch: 2, index: 2 } as const;
@@ -173,7 +173,7 @@ test('a server follows, drops what its leader lacks, takes the epoch, and applie
         'c <- ack, epoch 2, follows false, index 2, next 3, round 0 (write 2)',
       ],
     ],
-    // Twice: what it holds is not on disk yet.
+    // A duplicate proposal: the transactions are not durable yet.
     [deliver('c', two), ['c <- ack, epoch 2, follows false, index 0, next 3, round 0']],
     [fire('tick', 50), ['tick in 50 ms']],
     [
@@ -190,12 +190,12 @@ test('a server follows, drops what its leader lacks, takes the epoch, and applie
     [
       deliver('c', { type: 'ping', epoch: 2, round: 3, committed: 1 }),
       [
-        'commit, entries [{index 1, reign 1, command "\\u0001\\u0001"}]',
+        'commit, entries [{index 1, epoch 1, command "\\u0001\\u0001"}]',
         'c <- ack, epoch 2, follows true, index 2, next 3, round 3',
       ],
     ],
     [deliver('c', { type: 'commit', epoch: 2, index: 1 }), []],
-    // It is to begin anew, in the epoch that it has taken.
+    // The leader restarts discovery in the epoch that the follower has already adopted.
     [
       deliver('c', { type: 'leaderInfo', epoch: 2 }),
       ['c <- ackEpoch, epoch 2, isPromise true, currentEpoch 2, last {epoch 1, counter 2}'],

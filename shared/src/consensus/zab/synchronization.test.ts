@@ -21,8 +21,8 @@ import {
 } from './testing/index.js';
 import { beforeAll } from './zxid.js';
 
-describe('phase 2, a follower', () => {
-  test('takes the epoch once all that it begins with is here, and says so once both are on disk', () => {
+describe('a follower in the synchronization phase', () => {
+  test('adopts the epoch once it has the initial history, and acknowledges when both are durable', () => {
     const a = solo();
     a.start('b', 'c');
     synchronize(a, 'c', 2);
@@ -38,7 +38,7 @@ describe('phase 2, a follower', () => {
     expect(a.state.leader).toBe('c');
   });
 
-  test('delivers what is committed between NEWLEADER and UPTODATE, too', () => {
+  test('delivers transactions that are committed around NEWLEADER', () => {
     const a = solo();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
@@ -47,10 +47,13 @@ describe('phase 2, a follower', () => {
     a.deliver('c', { type: 'newLeader', epoch: 1, index: 0 });
     a.deliver('c', propose(1, 2, transaction(1, 2)));
     a.deliver('c', { type: 'commit', epoch: 1, index: 2 });
-    expect(a.state).toMatchObject({ commitIndex: 2, handedIndex: 2, epochs: { currentEpoch: 1 } });
+    expect(a.state).toMatchObject({ commitIndex: 2, dispatchedIndex: 2, epochs: { currentEpoch: 1 } });
   });
 
-  /** `a` has three transactions of epoch 1, the first of them committed, and follows b into epoch 2. */
+  /**
+   * Creates a follower with three transactions of epoch 1, one of them committed, that is joining `b` in
+   * epoch 2.
+   */
   function withThree(): Server {
     const a = solo();
     a.start('b', 'c');
@@ -64,14 +67,14 @@ describe('phase 2, a follower', () => {
   }
   const truncate = { type: 'synchronize', epoch: 2, of: zxid(1, 3), keep: zxid(1, 2), index: 2 } as const;
 
-  test('drops what the leader lacks, once: a late word to do so cuts nothing that has come since', () => {
+  test('truncates once and ignores a delayed duplicate TRUNC', () => {
     const a = withThree();
     a.deliver('b', truncate);
     expect(lastZxid(a.state.history)).toEqual(zxid(1, 2));
     a.deliver('b', propose(2, 3, transaction(2, 1)));
     a.deliver('b', truncate);
     expect(lastZxid(a.state.history)).toEqual(zxid(2, 1));
-    // Asked to begin anew, it answers with that, and a word about its old end changes nothing.
+    // After discovery restarts, it reports its new last zxid and ignores a TRUNC for the old one.
     expect(sent(a.deliver('b', { type: 'leaderInfo', epoch: 2 }))).toMatchObject([
       ['b', { last: zxid(2, 1) }],
     ]);
@@ -80,14 +83,14 @@ describe('phase 2, a follower', () => {
   });
 
   test.each([
-    ['that it has another transaction there', { keep: zxid(1, 9) }, 'in common'],
-    ['that it has more', { index: 9 }, 'in common'],
-    ['that what was committed is to go', { keep: beforeAll, index: 0 }, 'never dropped'],
-  ])('trusts no leader that says %s', (_what, change, reason) => {
+    ['names a different zxid at the index', { keep: zxid(1, 9) }, 'zxid to keep'],
+    ['names an index beyond the history', { index: 9 }, 'zxid to keep'],
+    ['would drop a committed transaction', { keep: beforeAll, index: 0 }, 'never truncated'],
+  ])('throws on a TRUNC that %s', (_what, change, reason) => {
     expect(() => withThree().deliver('b', { ...truncate, ...change })).toThrow(reason);
   });
 
-  test('has dropped it for good: it does not come back with a restart', () => {
+  test('keeps a truncation across a restart', () => {
     const a = withThree();
     a.deliver('b', truncate);
     a.flush();
@@ -95,19 +98,19 @@ describe('phase 2, a follower', () => {
     expect(lastZxid(a.state.history)).toEqual(zxid(1, 2));
   });
 
-  test('does not acknowledge what it has dropped, though its write ends after that', () => {
+  test('does not count a truncated transaction as durable when its write completes later', () => {
     const a = solo();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
     a.deliver('c', propose(1, 1, transaction(1, 1), transaction(1, 2)));
     a.deliver('c', { type: 'leaderInfo', epoch: 1 });
-    // No honest leader takes back what it has proposed in its own epoch.
+    // A correct leader never truncates its own proposals, but the follower must still handle it.
     a.deliver('c', { type: 'synchronize', epoch: 1, of: zxid(1, 2), keep: zxid(1, 1), index: 1 });
     a.flush();
     expect(a.state.durability.durableIndex).toBe(1);
   });
 
-  test('whose history no longer meets the leader’s installs a snapshot, and is heard to live meanwhile', () => {
+  test('installs a snapshot and keeps answering pings meanwhile', () => {
     const a = solo();
     a.start('b', 'c');
     accept(a, 'c', 3);
@@ -123,7 +126,7 @@ describe('phase 2, a follower', () => {
     expect(a.state).toMatchObject({ commitIndex: 7, appliedIndex: 7 });
   });
 
-  test('asks the leader again when the snapshot was damaged', () => {
+  test('resends ACKEPOCH after a corrupt snapshot', () => {
     const a = solo();
     a.start('b', 'c');
     accept(a, 'c', 3);
@@ -134,8 +137,11 @@ describe('phase 2, a follower', () => {
   });
 });
 
-describe('phase 2, a leader', () => {
-  /** It leads epoch 1 with b, and has committed so many transactions, of which its history holds none but the last `trailing`. */
+describe('a leader in the synchronization phase', () => {
+  /**
+   * Creates a leader of epoch 1 that has committed `count` transactions with `b` and compacted all but the
+   * last `trailing`.
+   */
   function compacted(count: number, trailing = 0): Server {
     const options = { snapshotEveryTransactions: count, snapshotTrailingTransactions: trailing };
     const a = established(undefined, options);
@@ -148,7 +154,7 @@ describe('phase 2, a leader', () => {
     return a;
   }
 
-  test('sends single transactions where the follower ends exactly where the compacted history begins (DIFF)', () => {
+  test('sends DIFF to a follower at the compaction point, and SNAP to one before it', () => {
     const diff = sentTo(compacted(4, 2).deliver('c', ackEpoch({ last: zxid(1, 2) })), 'c');
     expect(diff).toMatchObject([
       { type: 'synchronize', keep: zxid(1, 2), index: 2 },
@@ -160,7 +166,7 @@ describe('phase 2, a leader', () => {
     );
   });
 
-  test('sends transactions of several epochs to a follower that ends in an earlier one (DIFF)', () => {
+  test('sends a DIFF that spans several epochs to a follower from an earlier epoch', () => {
     const a = solo();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
@@ -186,18 +192,18 @@ describe('phase 2, a leader', () => {
     ]);
   });
 
-  test('synchronizes from the start a follower that comes again with less than it had acknowledged', () => {
+  test('resynchronizes a follower that rejoins with less than it had acknowledged', () => {
     const a = established();
     a.deliver('z', write(1));
     a.flush();
     a.deliver('b', ack({ index: 1, next: 2 }));
     expect(a.state.commitIndex).toBe(1);
-    // Its disk broke its word.
+    // The follower's disk has lost an acknowledged transaction.
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     expect(typesTo(a.deliver('b', ackEpoch()), 'b')).toEqual(['synchronize', 'propose', 'newLeader']);
   });
 
-  test('goes on with a follower that has come again before the snapshot was there', () => {
+  test('continues with a follower that restarted discovery during a snapshot transfer', () => {
     const a = compacted(1);
     a.deliver('c', ackEpoch());
     a.deliver('c', { type: 'followerInfo', acceptedEpoch: 0 });
@@ -205,24 +211,24 @@ describe('phase 2, a leader', () => {
     expect(typesTo(a.deliver('c', ack({ follows: false, index: 1, next: 2 })), 'c')).toEqual(['newLeader']);
   });
 
-  test('goes on with a follower that had no use for the snapshot', () => {
+  test('restarts discovery for a follower that did not install the snapshot', () => {
     const a = compacted(1);
     a.deliver('c', ackEpoch());
     const standing = ack({ follows: false, index: 0, next: 1 });
     expect(typesTo(a.deliver('c', standing), 'c')).toEqual([]);
     a.step({ type: 'snapshotSent', to: 'c', ok: true });
-    // What it lacks is no longer in the history: it is asked how its own ends, once.
+    // The missing transactions are compacted, so the leader sends LEADERINFO once.
     expect(typesTo(a.deliver('c', standing), 'c')).toEqual(['leaderInfo']);
     expect(typesTo(a.deliver('z', write(2)), 'c')).toEqual([]);
   });
 
-  test('goes on with a follower that stands at its snapshot before the host says that it was sent', () => {
+  test('continues with a follower that acknowledges the snapshot before the transfer is reported complete', () => {
     const a = compacted(1);
     a.deliver('c', ackEpoch());
     expect(typesTo(a.deliver('c', ack({ follows: false, index: 1, next: 2 })), 'c')).toEqual(['newLeader']);
   });
 
-  test('sends nothing behind a snapshot until the follower stands there', () => {
+  test('sends no proposals after a snapshot until the follower has installed it', () => {
     const a = compacted(1);
     a.deliver('c', ackEpoch());
     a.step({ type: 'snapshotSent', to: 'c', ok: true });
@@ -235,7 +241,7 @@ describe('phase 2, a leader', () => {
     ]);
   });
 
-  test('is established once a majority has taken its epoch, and serves nobody before', () => {
+  test('serves clients only after a majority has adopted its epoch', () => {
     const a = elected();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
@@ -249,7 +255,7 @@ describe('phase 2, a leader', () => {
     expect(lastIndex(a.state.history)).toBe(0);
   });
 
-  test('is not established before its own disk has the epoch', () => {
+  test('is not established before its own epoch is durable', () => {
     const a = elected();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();

@@ -49,7 +49,7 @@ import {
 } from './state.js';
 import { type Step, settleTimer, tickTimer, voteTimer } from './step.js';
 
-/** A ZAB server (Junqueira, Reed, Serafini, 2011), as ZooKeeper runs it: runs on each voter. */
+/** The ZAB server Process (Junqueira, Reed and Serafini, 2011), following ZooKeeper's implementation. */
 export const zabServer: Process<ZabState, ZabMessage, ZabOptions> = {
   create: createState,
   step,
@@ -71,7 +71,7 @@ function handle(step: Step, event: ProcessEvent<ZabMessage>): void {
       recover(state, event.disk);
       return lookForLeader(step, 'started');
     case 'deliver':
-      // Without its snapshot it says nothing.
+      // Ignore a SNAP message that arrives without snapshot data.
       if (event.message.type === 'snap' && event.snapshot === undefined) return;
       return onDeliver(step, event.from, event.message);
     case 'timeout':
@@ -103,7 +103,7 @@ function handle(step: Step, event: ProcessEvent<ZabMessage>): void {
       return;
     case 'clockJumped':
       return onClockJumped(step);
-    // Requests come through the client Process; suspicions tell ZAB nothing that its ticks don't.
+    // Requests arrive as messages from the client Process. ZAB detects failures with its own ticks.
     default:
       return;
   }
@@ -120,7 +120,10 @@ function onExecuted(step: Step, outcomes: readonly Outcome[]): void {
   takeSnapshotIfDue(step);
 }
 
-/** Nobody was silent while this node slept: it has not listened. */
+/**
+ * Restarts the failure timeouts after a sleep, so that peers are not blamed for the time when this node was
+ * not running.
+ */
 function onClockJumped({ state: { role }, now }: Step): void {
   if (role.name === 'looking') role.since = now;
   else if (role.name === 'following') role.heardAt = now;
@@ -134,7 +137,10 @@ function onPeerUp(step: Step, peer: NodeId): void {
   onVoterUp(step, peer);
 }
 
-/** Without a link nothing comes through, and what was on its way is lost. */
+/**
+ * Handles a lost link. Messages in transit are lost too, so the peer's vote, leadership or follower state is
+ * dropped.
+ */
 function onPeerDown(step: Step, peer: NodeId): void {
   const { state } = step;
   const { linked, role } = state;
@@ -189,14 +195,17 @@ function onFollower(step: Step, role: LeadingRole, from: NodeId, message: FromFo
     return lookIf(step, onFollowerInfo(step, role, from, message.acceptedEpoch));
   if (message.epoch !== role.epoch) return;
   const follower = groupOf(step.state, role, from)[from];
-  // The link was down in between, and only this end has noticed.
+  // The link was interrupted and only the leader noticed, so treat the message as a new request to follow.
   if (follower === undefined) return lookIf(step, onFollowerInfo(step, role, from, message.epoch));
   follower.heardAt = step.now;
   if (message.type === 'ackEpoch') lookIf(step, onAckEpoch(step, role, follower, from, message));
   if (message.type === 'ack') onAck(step, role, from, follower, message);
 }
 
-/** All but the epoch's name is heard only under the epoch that this server has accepted. */
+/**
+ * Handles a message from the leader. Except for LEADERINFO, messages are ignored unless they carry the
+ * accepted epoch.
+ */
 function onLeader(step: Step, role: FollowingRole, message: FromFollower): void {
   if (message.type === 'leaderInfo') {
     role.heardAt = step.now;

@@ -1,23 +1,26 @@
 import * as v from 'valibot';
 import { CounterSchema, type Reign } from '../../core/index.js';
 
-/** Names a transaction: the epoch of the leader that proposed it, and its place among that one's, from 1 on. */
+/**
+ * A ZAB transaction id: the epoch of the leader that proposed it, and a counter that starts at 1 in each
+ * epoch.
+ */
 export type Zxid = { readonly epoch: Reign; readonly counter: number };
 
-/** Before the first transaction. */
+/** The zxid that precedes the first transaction. */
 export const beforeAll: Zxid = { epoch: 0, counter: 0 };
 
-/** Above 0 where `a` comes after `b`. */
+/** Compares two zxids by epoch and then by counter. The result is positive if `a` is later. */
 export function compareZxids(a: Zxid, b: Zxid): number {
   return a.epoch === b.epoch ? a.counter - b.counter : a.epoch - b.epoch;
 }
 
-/** The next one that the leader of this epoch proposes. */
+/** Returns the zxid that the leader of `epoch` assigns after `last`. */
 export function nextZxid(last: Zxid, epoch: Reign): Zxid {
   return { epoch, counter: last.epoch === epoch ? last.counter + 1 : 1 };
 }
 
-/** As ZooKeeper writes it: `3/17`. */
+/** Formats a zxid as `epoch/counter`, such as `3/17`. */
 export function zxidText({ epoch, counter }: Zxid): string {
   return `${epoch}/${counter}`;
 }

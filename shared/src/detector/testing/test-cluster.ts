@@ -22,8 +22,8 @@ type Said = {
 const messageMs = 10;
 
 /**
- * Detectors that hear each other over links which a test cuts, one way or both, and which stay up for all that, as those of frozen
- * tabs do. The rules are checked at every step.
+ * A test harness for a cluster of failure detectors. Tests can drop messages in either direction while the
+ * links stay up, as with frozen tabs. The invariants are checked after every step.
  */
 export class TestCluster {
   readonly nodes: readonly NodeId[];
@@ -57,7 +57,7 @@ export class TestCluster {
     this.#cuts.add(`${from}>${to}`);
   }
 
-  /** Nothing goes from the first to the second ones. */
+  /** Drops all messages from any node in `from` to any node in `to`. */
   cutAll(from: readonly NodeId[], to: readonly NodeId[]): void {
     for (const a of from) for (const b of to) if (a !== b) this.cut(a, b);
   }
@@ -66,7 +66,7 @@ export class TestCluster {
     this.#cuts.clear();
   }
 
-  /** Nothing runs at a node for so long; what it would have done it does then. */
+  /** Pauses a node for `forMs`. Its events are queued and processed when it resumes. */
   freeze(node: NodeId, forMs: number): void {
     const held: (() => void)[] = [];
     this.#frozen.set(node, held);
@@ -88,11 +88,11 @@ export class TestCluster {
 
   state(node: NodeId): DetectorState {
     const state = this.#states.get(node);
-    if (state === undefined) throw new RangeError(`there is no node ${node}`);
+    if (state === undefined) throw new RangeError(`unknown node ${node}`);
     return state;
   }
 
-  /** Who is suspected now, and by whom: `n1 of n2`. */
+  /** Lists the current suspicions. `n1 of n2` means that n1 suspects n2. */
   suspicions(): string[] {
     return this.nodes.flatMap((by) =>
       Object.entries(this.state(by).members).flatMap(([of, { isSuspected }]) =>
@@ -131,8 +131,8 @@ export class TestCluster {
   }
 
   #setTimer(node: NodeId, timer: string, afterMs: number): void {
-    // One that is due at once would fire without end.
-    assert(afterMs > 0, `the timer ${timer} leaves time to pass`);
+    // A timer with no delay would fire forever.
+    assert(afterMs > 0, `the timer ${timer} must have a positive delay`);
     const name = `${node} ${timer}`;
     const dueAt = this.now + afterMs;
     this.#timers.set(name, dueAt);

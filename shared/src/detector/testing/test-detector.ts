@@ -34,7 +34,10 @@ function isOf<Type extends DetectorMessage['type']>(
   return message.type === type;
 }
 
-/** One detector `a` with its timers, on a clock that a test moves; the nodes in `answering` answer pings at once. */
+/**
+ * A test harness for a single failure detector `a` with a manual clock. The nodes in `answering` acknowledge
+ * pings immediately.
+ */
 export class TestDetector {
   readonly state: DetectorState;
   readonly answering = new Set<NodeId>();
@@ -57,7 +60,7 @@ export class TestDetector {
     for (const peer of others) this.event({ type: 'peerUp', peer });
   }
 
-  /** With its first incarnation durable, and all others answering. */
+  /** Creates a detector whose first incarnation number is durable and whose peers all answer pings. */
   static begun(others: readonly NodeId[], options: Partial<DetectorOptions> = {}): TestDetector {
     const made = new TestDetector(others, options);
     for (const node of others) made.answering.add(node);
@@ -65,7 +68,10 @@ export class TestDetector {
     return made;
   }
 
-  /** All others have answered every 500 ms, long enough that this is their rhythm, and the last time just now. */
+  /**
+   * Creates a detector whose sampling windows are full of regular 500 ms heartbeats, the last of which has
+   * just arrived.
+   */
   static settled(others: readonly NodeId[], options: Partial<DetectorOptions> = {}): TestDetector {
     const made = TestDetector.begun(others, { windowSize: 20, ...options });
     made.pass(20_000);
@@ -87,7 +93,7 @@ export class TestDetector {
     this.event({ type: 'deliver', from, message });
   }
 
-  /** Lets time pass; timers fire when they are due. */
+  /** Advances the clock by `forMs`, firing timers when they are due. */
   pass(forMs: number): void {
     const until = this.now + forMs;
     for (;;) {
@@ -100,12 +106,12 @@ export class TestDetector {
     this.now = until;
   }
 
-  /** The clock goes on, and nothing runs. */
+  /** Advances the clock without firing timers, as if the node were paused. */
   sleep(forMs: number): void {
     this.now += forMs;
   }
 
-  /** What was sent since the last time, of one type. */
+  /** Returns the messages of one type sent since the effects were last cleared. */
   sent<Type extends DetectorMessage['type']>(type: Type): Sent<Type>[] {
     return this.effects.flatMap((effect) => {
       if (effect.type !== 'send' || !isOf(effect.message, type)) return [];
@@ -121,7 +127,10 @@ export class TestDetector {
     });
   }
 
-  /** What it notes and indicates, and whom it asks for help, in the next ms, each with how many have passed until then. */
+  /**
+   * Advances the clock by `forMs` and returns the notes, indications and PING-REQ messages, each prefixed
+   * with the elapsed milliseconds.
+   */
   timeline(forMs: number): string[] {
     return Array.from({ length: forMs }, (_, i) => {
       this.forget();
@@ -150,8 +159,8 @@ export class TestDetector {
     for (const effect of effects) {
       this.effects.push(effect);
       if (effect.type === 'setTimer') {
-        // One that is due at once would fire without end.
-        assert(effect.afterMs > 0, `the timer ${effect.timer} leaves time to pass`);
+        // A timer with no delay would fire forever.
+        assert(effect.afterMs > 0, `the timer ${effect.timer} must have a positive delay`);
         this.#timers.set(effect.timer, this.now + effect.afterMs);
       }
       if (effect.type === 'send' && effect.message.type === 'ping' && this.answering.has(effect.to)) {

@@ -2,19 +2,22 @@ import { assert } from '../../core/index.js';
 import type { Disk, StoredImage, StoredOp } from '../ports.js';
 import { DiskError, type DiskErrorCode, type DiskStats } from './disk-error.js';
 
-/** A disk of one kind, empty at first, with what a test does to it from outside. */
+/**
+ * A test fixture for one `Disk` implementation: an initially empty disk, with ways to kill it and inject
+ * failures.
+ */
 export type DiskUnderTest = {
-  /** Opens the disk, as a node does when it starts. */
+  /** Opens the disk, as a starting node does. */
   start(): Promise<Disk>;
-  /** Ends the one that has it open without a goodbye: its worker terminated, its machine crashed. */
+  /** Kills the disk's current holder without closing it, as a terminated worker or crashed machine would. */
   kill(): Promise<void>;
-  /** The platform fails the next write. */
+  /** Makes the platform fail the next write. */
   failNextWrite(): Promise<void>;
-  /** Counts since `start`. */
+  /** Returns the statistics since `start`. */
   stats(): Promise<DiskStats>;
 };
 
-/** Makes an empty disk for one case. */
+/** Creates an empty disk for one test case. */
 export type MakeDisk = () => Promise<DiskUnderTest>;
 export type DiskCase = { readonly name: string; readonly run: (makeDisk: MakeDisk) => Promise<void> };
 
@@ -67,12 +70,12 @@ async function errorOf(promise: Promise<unknown>): Promise<DiskErrorCode | 'none
     await promise;
     return 'none';
   } catch (error) {
-    assert(error instanceof DiskError, `errors of a disk are DiskErrors, this is ${String(error)}`);
+    assert(error instanceof DiskError, `a disk must fail with a DiskError, but got ${String(error)}`);
     return error.code;
   }
 }
 
-/** An image in one line, to compare and to read in a failure. */
+/** Formats an area's contents on one line, for comparisons and failure messages. */
 function inWords({ values, log, snapshot: taken }: StoredImage): string {
   const keys = [...values.keys()].sort();
   return [
@@ -90,10 +93,13 @@ async function expectArea(disk: Disk, area: string, expected: string): Promise<v
   equal(inWords(await open(disk, area)), expected);
 }
 
-/** What every disk must do, whatever it is made of. The cases need nothing of the platform, so they run in browsers too. */
+/**
+ * The conformance tests that every `Disk` implementation must pass. They use no platform APIs, so they also
+ * run in browsers.
+ */
 export const diskAcceptance: readonly DiskCase[] = [
   {
-    name: 'an area that was never written opens empty and is not listed',
+    name: 'opens an unwritten area as empty and does not list it',
     run: async (makeDisk) => {
       const disk = await (await makeDisk()).start();
       await expectArea(disk, 'run/server', '');
@@ -101,7 +107,7 @@ export const diskAcceptance: readonly DiskCase[] = [
     },
   },
   {
-    name: 'values, log and snapshot come back as they were written',
+    name: 'reads back values, log and snapshot as written',
     run: async (makeDisk) => {
       const under = await makeDisk();
       const disk = await under.start();
@@ -115,7 +121,7 @@ export const diskAcceptance: readonly DiskCase[] = [
     },
   },
   {
-    name: 'ops of a batch take effect in order',
+    name: 'applies the operations of a batch in order',
     run: async (makeDisk) => {
       const under = await makeDisk();
       const disk = await under.start();
@@ -128,7 +134,7 @@ export const diskAcceptance: readonly DiskCase[] = [
     },
   },
   {
-    name: 'the log is truncated and compacted at its ends, inside it and beyond it, and goes on from there',
+    name: 'truncates and compacts the log at, inside and beyond its ends, and then appends',
     run: async (makeDisk) => {
       const under = await makeDisk();
       const disk = await under.start();
@@ -148,7 +154,7 @@ export const diskAcceptance: readonly DiskCase[] = [
     },
   },
   {
-    name: 'a snapshot replaces the one before and leaves the log alone',
+    name: 'replaces the previous snapshot and leaves the log unchanged',
     run: async (makeDisk) => {
       const under = await makeDisk();
       const disk = await under.start();
@@ -160,7 +166,7 @@ export const diskAcceptance: readonly DiskCase[] = [
     },
   },
   {
-    name: 'a batch that leaves a gap in the log is refused whole, and the disk is broken from then on',
+    name: 'rejects a whole batch that leaves a gap in the log, and is broken afterwards',
     run: async (makeDisk) => {
       const under = await makeDisk();
       const disk = await under.start();
@@ -177,14 +183,14 @@ export const diskAcceptance: readonly DiskCase[] = [
     },
   },
   {
-    name: 'an area must be opened before it is written',
+    name: 'rejects a write to an area that was not opened',
     run: async (makeDisk) => {
       const disk = await (await makeDisk()).start();
       equal(await errorOf(write(disk, 'a', set('k', 1))), 'refused');
     },
   },
   {
-    name: 'areas are independent, listed in order, and removed whole',
+    name: 'keeps areas independent, lists them in order and removes them completely',
     run: async (makeDisk) => {
       const under = await makeDisk();
       const disk = await under.start();
@@ -205,7 +211,7 @@ export const diskAcceptance: readonly DiskCase[] = [
     },
   },
   {
-    name: 'every call answers later, and in the order of the calls',
+    name: 'completes every call asynchronously and in order',
     run: async (makeDisk) => {
       const disk = await (await makeDisk()).start();
       const answered: string[] = [];
@@ -227,7 +233,7 @@ export const diskAcceptance: readonly DiskCase[] = [
     },
   },
   {
-    name: 'an image is of the moment of its open: what is written later is not in it',
+    name: 'returns the contents as of the open call, without later writes',
     run: async (makeDisk) => {
       const disk = await (await makeDisk()).start();
       await open(disk, 'a');
@@ -239,7 +245,7 @@ export const diskAcceptance: readonly DiskCase[] = [
     },
   },
   {
-    name: 'writes that come while one is under way share a flush, across areas, and all complete',
+    name: 'groups concurrent writes to all areas into few flushes and completes them all',
     run: async (makeDisk) => {
       const under = await makeDisk();
       const disk = await under.start();
@@ -261,7 +267,7 @@ export const diskAcceptance: readonly DiskCase[] = [
     },
   },
   {
-    name: 'after its holder was killed, every completed batch is there and none is there in part',
+    name: 'keeps every completed batch and no partial batch after a kill',
     run: async (makeDisk) => {
       const under = await makeDisk();
       let last = 0;
@@ -286,7 +292,7 @@ export const diskAcceptance: readonly DiskCase[] = [
     },
   },
   {
-    name: 'a batch of two thousand entries and a snapshot of a mebibyte survive a kill',
+    name: 'keeps a batch of 2,000 entries and a 1 MiB snapshot after a kill',
     run: async (makeDisk) => {
       const under = await makeDisk();
       const disk = await under.start();
@@ -301,12 +307,12 @@ export const diskAcceptance: readonly DiskCase[] = [
         image.log.every(({ index, value: [low = 0, high = 0] }) => index === low + high * 256 + 1),
         'entries are those that were written',
       );
-      assert(image.snapshot?.data.every((byte, at) => byte === data[at]) === true, 'so is the snapshot');
+      assert(image.snapshot?.data.every((byte, at) => byte === data[at]) === true, 'the snapshot is the one that was written');
       equal(String(image.snapshot.data.length), String(data.length));
     },
   },
   {
-    name: 'a write that the platform fails says so, and the disk is broken until it is opened again',
+    name: 'reports a platform write failure and stays broken until reopened',
     run: async (makeDisk) => {
       const under = await makeDisk();
       const disk = await under.start();
@@ -324,7 +330,7 @@ export const diskAcceptance: readonly DiskCase[] = [
     },
   },
   {
-    name: 'nothing can be done with a disk that was closed',
+    name: 'rejects all operations after close',
     run: async (makeDisk) => {
       const disk = await (await makeDisk()).start();
       await open(disk, 'a');
@@ -335,7 +341,7 @@ export const diskAcceptance: readonly DiskCase[] = [
     },
   },
   {
-    name: 'many times overwritten, the disk holds the last of everything, before and after a kill',
+    name: 'keeps the latest data after many overwrites, before and after a kill',
     run: async (makeDisk) => {
       const under = await makeDisk();
       const disk = await under.start();

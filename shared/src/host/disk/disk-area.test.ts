@@ -21,34 +21,34 @@ function areaOf(...ops: readonly StoredOp[]): DiskArea {
   return area;
 }
 
-describe('an area of a disk refuses', () => {
-  /** Holds the entries 3 to 5. */
+describe('batch validation', () => {
+  /** Validates a batch against a log with entries 3 to 5. */
   const refusal = (...ops: readonly StoredOp[]): string | null =>
     areaOf(append(3), append(4), append(5)).refusal(ops);
 
   it.each<[string, readonly StoredOp[]]>([
-    ['behind a gap', [append(7)]],
-    ['that is there already', [append(5)]],
-    ['behind a gap within the batch', [append(6), append(8)]],
-    ['behind a gap that the batch has cut', [truncateFrom(5), append(6)]],
-    ['where one was compacted that is not the last', [compactTo(4), append(5)]],
-    ['that does not follow, where cutting beyond the end has changed nothing', [truncateFrom(9), append(9)]],
-    ['that does not follow, where compacting before the start has', [compactTo(1), append(2)]],
-  ])('an entry %s', (_where, ops) => {
+    ['after a gap', [append(7)]],
+    ['that already exists', [append(5)]],
+    ['after a gap within the batch', [append(6), append(8)]],
+    ['after a gap left by a truncation in the batch', [truncateFrom(5), append(6)]],
+    ['at an existing index after a partial compaction', [compactTo(4), append(5)]],
+    ['out of order after a truncation beyond the end', [truncateFrom(9), append(9)]],
+    ['out of order after a compaction before the start', [compactTo(1), append(2)]],
+  ])('rejects an entry %s', (_where, ops) => {
     expect(refusal(...ops)).toMatch(/^append of \d to a log that ends at \d$/);
   });
 
   it.each<[string, readonly StoredOp[]]>([
-    ['the next one', [append(6), append(7)]],
-    ['one in place of what the batch has cut', [truncateFrom(4), append(4)]],
-    ['the next one after the older ones are gone', [compactTo(4), append(6)]],
-    ['any one where all are gone', [compactTo(5), append(90), append(91)]],
-    ['any one where all have been cut', [truncateFrom(1), append(20), append(21)]],
-  ])('no entry that follows: %s', (_which, ops) => {
+    ['the next entries', [append(6), append(7)]],
+    ['an entry that replaces a truncated one', [truncateFrom(4), append(4)]],
+    ['the next entry after a partial compaction', [compactTo(4), append(6)]],
+    ['any index after the whole log was compacted', [compactTo(5), append(90), append(91)]],
+    ['any index after the whole log was truncated', [truncateFrom(1), append(20), append(21)]],
+  ])('accepts %s', (_which, ops) => {
     expect(refusal(...ops)).toBeNull();
   });
 
-  it('a snapshot above the bound, and a batch above its own', () => {
+  it('rejects a snapshot or a batch that exceeds its size limit', () => {
     expect(refusal(snapshot(3, snapshotBytesMax))).toBeNull();
     expect(refusal(snapshot(3, snapshotBytesMax + 1))).toContain('a snapshot of');
     const half = value(diskBatchBytesMax / 2);
@@ -58,8 +58,8 @@ describe('an area of a disk refuses', () => {
   });
 });
 
-describe('the size of an area', () => {
-  it('is that of what it holds now, whatever was there before', () => {
+describe('DiskArea size', () => {
+  it('depends only on the current contents', () => {
     const area = areaOf(
       ...[set('k', 500), set('other', 20), set('k', 30)],
       ...[append(1, 100), append(2, 200), append(3, 300), append(4, 400)],
@@ -73,8 +73,8 @@ describe('the size of an area', () => {
   });
 });
 
-describe('an area is empty', () => {
-  it('where it holds neither values nor entries nor a snapshot', () => {
+describe('DiskArea.isEmpty', () => {
+  it('is true only without values, entries and snapshot', () => {
     expect(areaOf(append(1), compactTo(1)).isEmpty).toBe(true);
     for (const op of [set('k', 0), append(1), snapshot(0, 0)]) expect(areaOf(op).isEmpty).toBe(false);
   });

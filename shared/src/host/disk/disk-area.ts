@@ -2,22 +2,25 @@ import type { Index } from '../../core/index.js';
 import { diskBatchBytesMax, snapshotBytesMax } from '../limits.js';
 import type { StoredImage, StoredOp } from '../ports.js';
 
-/** What an area holds before its first write, and what an `open` that failed answers with. */
+/** The contents of an area that was never written. Also returned by a failed `open`. */
 export const emptyImage: StoredImage = { values: new Map(), log: [], snapshot: null };
 
-/** What a key, an index or an op costs beside its bytes, roughly; for deciding when to compact. */
+/** Approximate storage overhead per key, index or operation. Used to decide when to compact. */
 const overheadBytes = 16;
 
 type Entry = { readonly index: Index; readonly value: Uint8Array };
 
-/** What one area holds, in memory: the meaning of every op, the same for all disks. */
+/**
+ * The in-memory contents of one disk area. Defines the semantics of each operation for all disk
+ * implementations.
+ */
 export class DiskArea {
   readonly #values = new Map<string, Uint8Array>();
   #log: Entry[] = [];
   #snapshot: StoredImage['snapshot'] = null;
   #bytes = 0;
 
-  /** Roughly what it takes to write this area down. */
+  /** Approximate size of the area when serialised. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -26,7 +29,10 @@ export class DiskArea {
     return this.#values.size === 0 && this.#log.length === 0 && this.#snapshot === null;
   }
 
-  /** Why a disk has to refuse the batch (a gap in the log, too large), or null. */
+  /**
+   * Returns the reason why a batch must be rejected (it leaves a gap in the log or is too large), or null if
+   * it is valid.
+   */
   refusal(ops: readonly StoredOp[]): string | null {
     let first = this.#log[0]?.index ?? 1;
     let last = first + this.#log.length - 1;
@@ -46,7 +52,7 @@ export class DiskArea {
     return bytesOf(ops) > diskBatchBytesMax ? `a batch of more than ${diskBatchBytesMax} bytes` : null;
   }
 
-  /** Takes a batch, op by op; not to be called with one that it refuses. Keeps the bytes it is given. */
+  /** Applies a batch that has passed `validate`. Retains the buffers without copying them. */
   apply(ops: readonly StoredOp[]): void {
     for (const op of ops) this.#applyOne(op);
   }
@@ -57,7 +63,7 @@ export class DiskArea {
     return copy;
   }
 
-  /** What the area holds now; later ops don't change it. */
+  /** Returns a copy of the current contents that later operations do not change. */
   image(): StoredImage {
     return { values: new Map(this.#values), log: this.#log.slice(), snapshot: this.#snapshot };
   }
@@ -88,7 +94,7 @@ export class DiskArea {
     }
   }
 
-  /** Where the entry of that index stands, or would stand. */
+  /** Returns the array position at which the entry with this index is, or would be. */
   #position(index: Index): number {
     const first = this.#log[0]?.index ?? index;
     return Math.max(0, Math.min(this.#log.length, index - first));
@@ -99,7 +105,7 @@ export class DiskArea {
   }
 }
 
-/** The ops that bring an empty area to where one is that holds this, in order. */
+/** Yields the operations that recreate the given contents in an empty area. */
 export function* opsOf({ values, log, snapshot }: StoredImage): Generator<StoredOp> {
   for (const [key, value] of values) yield { kind: 'set', key, value };
   if (snapshot !== null) yield { kind: 'snapshot', ...snapshot };
@@ -110,7 +116,7 @@ function snapshotBytes(snapshot: StoredImage['snapshot']): number {
   return snapshot === null ? 0 : snapshot.meta.length + snapshot.data.length + overheadBytes;
 }
 
-/** The bytes of the values, entries and snapshots in a batch. */
+/** Returns the total size of the values, entries and snapshots in a batch. */
 export function bytesOf(ops: readonly StoredOp[]): number {
   let bytes = 0;
   for (const op of ops) {

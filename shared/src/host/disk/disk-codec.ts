@@ -2,14 +2,16 @@ import type { DiskImage, DiskOp } from '../../core/index.js';
 import { decodeValue, encodeValue } from '../../wire/index.js';
 import type { StoredImage, StoredOp } from '../ports.js';
 
-/** A protocol's disk operations as bytes. */
+/** Encodes the values in a protocol's disk operations. */
 export function encodeOps(ops: readonly DiskOp[]): StoredOp[] {
   return ops.map((op) =>
     op.kind === 'set' || op.kind === 'append' ? { ...op, value: encodeValue(op.value) } : op,
   );
 }
 
-/** What a disk held, as a protocol reads it at its start. Throws `WireError` when the bytes are not what was written. */
+/**
+ * Decodes an area's contents for a protocol's `start` event. Throws a `WireError` if the bytes are corrupt.
+ */
 export function decodeImage(image: StoredImage, digestOf?: (snapshot: Uint8Array) => string): DiskImage {
   const values: { [key: string]: unknown } = {};
   for (const [key, value] of image.values) values[key] = decodeValue(value);

@@ -1,12 +1,13 @@
 /**
- * Why a disk did not do what it was asked:
- * - `refused`: the write breaks the port's rules (a gap in the log, an area not opened); nothing of it was written
- * - `broken`: an earlier write failed, so what the disk holds is older than what its user believes
- * - `io`: the platform could not read or write (no room left, taken away)
- * - `corrupt`: what is stored is not what was written, and cutting a torn tail does not mend it
+ * The reason why a disk operation failed:
+ *
+ * - `refused`: the write was invalid (a gap in the log, or an unopened area) and nothing was written
+ * - `broken`: an earlier write failed, so the disk is behind its user's state
+ * - `io`: the platform could not read or write, for example because storage is full or was removed
+ * - `corrupt`: the stored data is damaged beyond a torn tail
  * - `held`: another holder has the files open
- * - `lost`: there was a disk and it is gone
- * - `succeeded`: a later holder of this identity has opened the disk; this one has to stop
+ * - `lost`: a disk that existed has disappeared
+ * - `superseded`: a later holder of this identity has opened the disk, so this one must stop
  * - `closed`: the disk was closed
  */
 export type DiskErrorCode =
@@ -29,5 +30,8 @@ export class DiskError extends Error {
   }
 }
 
-/** What a disk counts since it was opened: `flushes` is how often it waited for the platform to make bytes durable. */
+/**
+ * A disk's counters since it was opened. `flushes` is the number of times it waited for the platform to make
+ * data durable.
+ */
 export type DiskStats = { readonly writes: number; readonly flushes: number; readonly bytes: number };

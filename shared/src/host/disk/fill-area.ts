@@ -2,7 +2,7 @@ import { diskGroupBytesMax } from '../limits.js';
 import type { Disk, StoredOp } from '../ports.js';
 import { bytesOf } from './disk-area.js';
 
-/** Fills an area anew, whatever an attempt that was cut short may have left there. */
+/** Replaces an area's contents with `ops`, discarding anything left by an interrupted earlier attempt. */
 export function fillArea(
   disk: Disk,
   area: string,
@@ -15,7 +15,7 @@ export function fillArea(
       if (refused !== null) return done(refused);
       const batches = cut(ops);
       batches.forEach((batch, i) => {
-        // Completions come in order, and after a failure all that follow fail as well.
+        // Writes complete in order and all fail after a failure, so the last result covers them all.
         disk.write(area, batch, (failed) => {
           if (i === batches.length - 1) done(failed);
         });
@@ -24,7 +24,7 @@ export function fillArea(
   });
 }
 
-/** Batches that a disk takes, and at least one: whole logs may weigh more than one may. */
+/** Splits operations into at least one batch, because a whole log may exceed the batch size limit. */
 function cut(ops: readonly StoredOp[]): StoredOp[][] {
   const batches: StoredOp[][] = [[]];
   let bytes = 0;

@@ -8,11 +8,13 @@ import { type DiskBatch, type DiskState, GroupDisk, replayBatch } from './group-
 const set = (key: string, size = 1): StoredOp => ({ kind: 'set', key, value: new Uint8Array(size) });
 const append = (index: number): StoredOp => ({ kind: 'append', index, value: Uint8Array.of(index) });
 
-/** A disk whose device answers, and whose turns end, when the test says so. */
+/**
+ * A disk with a fake device. The test controls when commits complete and when turns of the event loop end.
+ */
 class Desk {
   readonly disk: GroupDisk;
   readonly answers: string[] = [];
-  /** The groups that the device was given, each as the areas of its batches. */
+  /** The groups passed to the device, each as a list of its batches' areas. */
   readonly groups: string[] = [];
   state: DiskState | null = null;
   isClosed = false;
@@ -39,12 +41,12 @@ class Desk {
     });
   }
 
-  /** The turn ends, and what was put off happens. */
+  /** Ends the turn and runs the deferred callbacks. */
   turn(): void {
     for (const callback of this.#later.splice(0)) callback();
   }
 
-  /** The device has made its group durable, or has failed. */
+  /** Completes the current commit, successfully or with an error. */
   flushed(error: Error | null = null, bytes = 10): void {
     const done = this.#done;
     this.#done = null;
@@ -68,8 +70,8 @@ class Desk {
   }
 }
 
-describe('a disk that commits groups', () => {
-  it('gives the device a lone write at once, and together whatever comes meanwhile', () => {
+describe('GroupCommitDisk', () => {
+  it('commits a lone write immediately and groups the writes that arrive during that commit', () => {
     const desk = new Desk().open('a', 'b');
     desk.write('a', set('k'));
     desk.write('b', set('k'));
@@ -84,7 +86,7 @@ describe('a disk that commits groups', () => {
     expect(desk.groups).toEqual(['a', 'b,a', 'b']);
   });
 
-  it('waits for the end of the turn where it gathers, and again for what comes meanwhile', () => {
+  it('defers each commit to the end of the turn if configured to', () => {
     const desk = new Desk(true).open('a', 'b');
     desk.write('a', set('k'));
     desk.write('b', set('k'));
@@ -99,7 +101,7 @@ describe('a disk that commits groups', () => {
     expect(desk.groups).toEqual(['a,b', 'b']);
   });
 
-  it('gives the device no more at once than a group may hold, and a single write however large it is', () => {
+  it('limits the size of a group but commits an oversized write on its own', () => {
     const desk = new Desk().open('a', 'b', 'c', 'd', 'e');
     const half = diskGroupBytesMax / 2;
     desk.write('a', set('k'));
@@ -111,7 +113,7 @@ describe('a disk that commits groups', () => {
     expect(desk.groups).toEqual(['a', 'b,c', 'd', 'e']);
   });
 
-  it('answers what needs no device later all the same', () => {
+  it('completes a call asynchronously even if it needs no commit', () => {
     for (const gathers of [false, true]) {
       const desk = new Desk(gathers).open();
       desk.write('a', set('k'));
@@ -121,7 +123,7 @@ describe('a disk that commits groups', () => {
     }
   });
 
-  it('is broken once the device has failed: what follows reaches it no more', () => {
+  it('passes no more writes to the device after it has failed', () => {
     const desk = new Desk().open('a');
     desk.write('a', append(1));
     desk.write('a', append(2));
@@ -132,7 +134,7 @@ describe('a disk that commits groups', () => {
     expect(desk.disk.stats()).toEqual({ writes: 2, flushes: 0, bytes: 0 });
   });
 
-  it('lists the areas that hold anything, by name, and none once it is broken', () => {
+  it('lists non-empty areas in name order, and fails to list once broken', () => {
     const desk = new Desk().open('b', 'empty', 'c', 'a');
     const lists: unknown[] = [];
     const list = (): void => {
@@ -152,7 +154,7 @@ describe('a disk that commits groups', () => {
     ]);
   });
 
-  it('says with each error what it comes of, if of anything', () => {
+  it("sets an error's cause only if there is an underlying error", () => {
     const desk = new Desk().open('a');
     const errors: (Error | null)[] = [];
     const cause = new Error('no room left');
@@ -164,14 +166,14 @@ describe('a disk that commits groups', () => {
     expect(errors.map((error) => error !== null && 'cause' in error)).toEqual([true, false]);
   });
 
-  it('says of a device’s own error what that says', () => {
+  it('passes on a DiskError from the device unchanged', () => {
     const desk = new Desk().open('a');
     desk.write('a', append(1));
     desk.flushed(new DiskError('succeeded', 'another tab has it'));
     expect(desk.answers).toEqual(['a succeeded']);
   });
 
-  it('writes nothing of a batch that it refuses, nor of any after it', () => {
+  it('writes nothing from a rejected batch or any later batch', () => {
     const desk = new Desk().open('a');
     desk.write('a', set('k'), append(1), append(3));
     desk.write('a', append(1));
@@ -183,7 +185,7 @@ describe('a disk that commits groups', () => {
     expect(desk.groups).toEqual([]);
   });
 
-  it('takes no write to an area that was removed before it is opened again', () => {
+  it('rejects writes to a removed area until it is reopened', () => {
     const desk = new Desk().open('a');
     desk.disk.remove('a', () => undefined);
     desk.write('a', append(1));
@@ -192,7 +194,7 @@ describe('a disk that commits groups', () => {
     expect(desk.answers).toEqual(['a refused']);
   });
 
-  it('lets go of the device once all is written that came before, and takes nothing more', () => {
+  it('closes the device after earlier writes complete and rejects later writes', () => {
     const desk = new Desk().open('a');
     const closed: string[] = [];
     desk.write('a', append(1));
@@ -209,8 +211,8 @@ describe('a disk that commits groups', () => {
   });
 });
 
-describe('all that a disk holds', () => {
-  it('can be written anew, in batches that are no larger than they need be', () => {
+describe('the complete disk state', () => {
+  it('can be rewritten in batches of bounded size', () => {
     const desk = new Desk().open('a', 'b', 'gone');
     const third = 400 * 1024;
     desk.write('gone', set('k'));
@@ -235,7 +237,7 @@ describe('all that a disk holds', () => {
     ]);
   });
 
-  it('is counted with what has come since the last group', () => {
+  it('includes writes made since the last commit in its size', () => {
     const desk = new Desk().open('a', 'b');
     desk.write('a', set('k', 1_000));
     desk.write('b', set('k', 1_000));
@@ -244,7 +246,7 @@ describe('all that a disk holds', () => {
     expect(desk.state?.bytes).toBeLessThan(2_200);
   });
 
-  it('is corrupt where one batch can’t follow another', () => {
+  it('is reported as corrupt if a replayed batch leaves a gap in the log', () => {
     const areas = new Map<string, DiskArea>();
     replayBatch(areas, { area: 'a', ops: [append(1)] });
     expect(() => replayBatch(areas, { area: 'a', ops: [append(3)] })).toThrow(

@@ -4,38 +4,38 @@ import type { Disk, StoredImage, StoredOp } from '../ports.js';
 import { bytesOf, DiskArea, emptyImage } from './disk-area.js';
 import { DiskError, type DiskStats } from './disk-error.js';
 
-/** What one `write` or `remove` changes. A removed area has null for ops. */
+/** The changes of one `write` or `remove` call. `ops` is null for a removal. */
 export type DiskBatch = { readonly area: string; readonly ops: readonly StoredOp[] | null };
 
-/** Everything there is once a group is durable, for a device that would rather write it all anew. */
+/** The complete disk contents after a group commit, for a device that chooses to rewrite everything. */
 export type DiskState = { readonly bytes: number; batches(): Iterable<DiskBatch> };
 
-/** Where a `GroupDisk` makes its groups durable. */
+/** The storage backend to which a `GroupCommitDisk` commits groups of batches. */
 export type DiskDevice = {
   /**
-   * Makes a group durable: after a crash a beginning of the batches may be there, each of them whole. Answers once,
-   * with the bytes it wrote; it may answer before it returns. Never called while another commit is under way.
+   * Makes a group of batches durable. After a crash, a prefix of whole batches may be present. Calls `done`
+   * once, possibly synchronously, with the number of bytes written. Never called during another commit.
    */
   commit(
     batches: readonly DiskBatch[],
     state: DiskState,
     done: (error: Error | null, bytes: number) => void,
   ): void;
-  /** Lets go of files and handles. */
+  /** Releases files and handles. */
   close(done: () => void): void;
 };
 
 export type GroupDiskOptions = {
   readonly device: DiskDevice;
-  /** What the device held when it was opened. The disk goes on to change these. */
+  /** The device's contents when it was opened. The disk mutates this map. */
   readonly areas: Map<string, DiskArea>;
-  /** Calls back in a later turn. */
+  /** Runs a callback in a later turn of the event loop. */
   readonly defer: (callback: () => void) => void;
-  /** Whether a group waits for the end of the turn, so that all instances' writes of one turn share a flush. */
+  /** Whether a commit waits until the end of the turn, so that all writes of that turn share one flush. */
   readonly gathers: boolean;
 };
 
-/** One call, in the order in which it came. `error` is known beforehand when the call was refused. */
+/** A queued call. `error` is set in advance if the call was rejected. */
 type Task = {
   readonly batch: DiskBatch | null;
   readonly error: DiskError | null;
@@ -43,15 +43,15 @@ type Task = {
 };
 
 /**
- * A `Disk` made of a device that can only commit groups: keeps all areas in memory, checks each batch when it comes, and
- * commits together whatever came while the last group was under way.
+ * Implements `Disk` with group commit. Keeps all areas in memory, validates each batch on arrival, and
+ * commits together all batches that arrived during the previous commit.
  */
 export class GroupDisk implements Disk {
   readonly #options: GroupDiskOptions;
   readonly #areas: Map<string, DiskArea>;
   readonly #opened = new Set<string>();
   #waiting: Task[] = [];
-  /** A commit is under way, or has been asked for. */
+  /** Whether a commit is in progress or scheduled. */
   #busy = false;
   #refused = false;
   #failure: DiskError | null = null;
@@ -71,7 +71,7 @@ export class GroupDisk implements Disk {
 
   open(area: string, done: (error: Error | null, image: StoredImage) => void): void {
     this.#opened.add(area);
-    // Taken now: writes that come after this call are not part of what it answers.
+    // Copy now, so that the result excludes writes made after this call.
     const image = this.#areas.get(area)?.image() ?? emptyImage;
     this.#push(null, null, (error) => done(error, error === null ? image : emptyImage));
   }
@@ -120,7 +120,7 @@ export class GroupDisk implements Disk {
 
   #commit(): void {
     const group = this.#takeGroup();
-    assert(group.length > 0, 'a commit has something to answer');
+    assert(group.length > 0, 'a commit group is not empty');
     const batches = group.flatMap(({ batch }) => (batch === null ? [] : [batch]));
     if (batches.length === 0 || this.#failure !== null) {
       if (this.#options.gathers) this.#finish(group);
@@ -149,7 +149,7 @@ export class GroupDisk implements Disk {
     return this.#waiting.splice(0, count);
   }
 
-  /** Answers a whole group; what its callers write meanwhile is the next. */
+  /** Completes every call in a group. Writes made by the callbacks form the next group. */
   #finish(group: readonly Task[], failure: DiskError | null = this.#broken()): void {
     for (const { error, finish } of group) finish(error ?? failure);
     if (this.#waiting.length === 0) this.#busy = false;
@@ -175,7 +175,7 @@ export class GroupDisk implements Disk {
   }
 }
 
-/** Carries a batch out on the areas that a disk holds. */
+/** Applies a batch to a disk's in-memory areas. */
 export function applyBatch(areas: Map<string, DiskArea>, { area: name, ops }: DiskBatch): void {
   if (ops === null) {
     areas.delete(name);
@@ -189,7 +189,10 @@ export function applyBatch(areas: Map<string, DiskArea>, { area: name, ops }: Di
   area.apply(ops);
 }
 
-/** Carries out a batch read back from a disk. Throws `DiskError` `corrupt` when it can't have been written there. */
+/**
+ * Applies a batch read back from storage. Throws a `corrupt` `DiskError` if the batch could not have been
+ * written there.
+ */
 export function replayBatch(areas: Map<string, DiskArea>, batch: DiskBatch): void {
   const refusal = (areas.get(batch.area) ?? new DiskArea()).refusal(batch.ops ?? []);
   if (refusal !== null)
@@ -197,7 +200,7 @@ export function replayBatch(areas: Map<string, DiskArea>, batch: DiskBatch): voi
   applyBatch(areas, batch);
 }
 
-/** How much one batch of a rewritten area holds before the next begins, so that no record grows without bound. */
+/** Target size of each batch when an area is rewritten, which bounds the size of records. */
 const rewriteBatchBytes = 1024 * 1024;
 
 function* inBatches(area: string, content: DiskArea): Generator<DiskBatch> {

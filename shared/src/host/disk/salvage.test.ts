@@ -12,7 +12,7 @@ import type { RequestAnswer } from '../user-requests.js';
 import { type SalvageSummary, salvageRun } from './salvage.js';
 
 const raft = findProtocol('raft');
-if (raft === null) throw new Error('there is no Raft');
+if (raft === null) throw new Error('Raft is not registered');
 const protocol = raft;
 
 function start(node: LabNode, run: string, voters: readonly string[], options = {}): void {
@@ -35,11 +35,14 @@ function salvaged(lab: Lab, node: LabNode, from: string, of = protocol): Salvage
   salvageRun(options, (error, summary) => found.push(error ?? summary));
   lab.run(100);
   const [first] = found;
-  if (first === undefined || found.length > 1) throw new Error(`it answered ${found.length} times`);
+  if (first === undefined || found.length > 1) throw new Error(`the callback was called ${found.length} times`);
   return first;
 }
 
-/** Three nodes that have committed a value; of the first two nothing is left. A fourth has been looking on. */
+/**
+ * Creates three voters that have committed values, then destroys the first two. A fourth node has not taken
+ * part.
+ */
 function bereaved(options = {}): Lab {
   const lab = new Lab({ nodes: 4 });
   for (const node of lab.nodes) node.boot();
@@ -57,11 +60,11 @@ function bereaved(options = {}): Lab {
   return lab;
 }
 
-describe('a new run from what one node kept of an older one', () => {
+describe('unsafe recovery of a run from one surviving node', () => {
   it.each([
-    ['its log alone', {}],
-    ['a snapshot and what came after it', { snapshotEveryEntries: 4, snapshotTrailingEntries: 1 }],
-  ])('has every value of %s, takes new ones, and lets others join', (_what, options) => {
+    ['a log', {}],
+    ['a snapshot and later entries', { snapshotEveryEntries: 4, snapshotTrailingEntries: 1 }],
+  ])('recovers every value from %s, accepts writes and lets other nodes join', (_what, options) => {
     const lab = bereaved(options);
     expect(salvaged(lab, lab.node(3), 'old')).toMatchObject({ lastIndex: 10, lastReign: expect.any(Number) });
     start(lab.node(3), 'new', ['n3'], options);
@@ -78,7 +81,7 @@ describe('a new run from what one node kept of an older one', () => {
     expect(digests[0]).toBe(digests[1]);
   });
 
-  it('leaves the old one as it was, and is begun once: asked again, what has happened since stays', () => {
+  it('does nothing when repeated, so later writes are kept', () => {
     const lab = bereaved();
     expect(salvaged(lab, lab.node(3), 'old')).toMatchObject({ lastIndex: 10 });
     start(lab.node(3), 'new', ['n3']);
@@ -92,7 +95,7 @@ describe('a new run from what one node kept of an older one', () => {
     expect(ask(lab, lab.node(3), 'new', { op: 'get', path: '/k1' })).toMatchObject({ ok: true, value: 1 });
   });
 
-  it('is nothing where there was nothing, or where the protocol can’t', () => {
+  it('returns null if there is no data or the protocol does not support recovery', () => {
     const lab = bereaved();
     expect(salvaged(lab, lab.node(4), 'old')).toBeNull();
     expect(salvaged(lab, lab.node(3), 'old', toyProtocol)).toBeNull();
@@ -101,19 +104,19 @@ describe('a new run from what one node kept of an older one', () => {
 
 const failure = new Error('the disk has failed');
 
-/** A disk that holds what a test has written, and a protocol that salvages as it is told. */
+/** A disk that the test fills, and a protocol whose recovery result the test chooses. */
 class Bench {
   readonly #scheduler = new Scheduler();
   readonly #disk: MemoryDisk = createMemoryDisk({
     schedule: (afterMs, callback) => void this.#scheduler.schedule(afterMs, callback),
   });
   readonly asked: DiskImage[] = [];
-  /** Each call that the salvage makes: `open new/server`; a write with what is written. */
+  /** The disk calls made by the recovery, such as `open new/server`. Writes include their operations. */
   readonly calls: string[] = [];
-  /** Which of these calls fails, if one does. */
+  /** The 1-based number of the call that fails, or 0 for none. */
   failsAt = 0;
 
-  /** What an area holds; first writes this there. */
+  /** Writes `ops` to an area and returns its contents. */
   area(name: string, ...ops: readonly StoredOp[]): StoredImage | undefined {
     let found: StoredImage | undefined;
     this.#disk.open(name, () => undefined);
@@ -163,8 +166,8 @@ const set: StoredOp = { kind: 'set', key: 'k', value: encodeValue('old') };
 const append: StoredOp = { kind: 'append', index: 4, value: encodeValue('four') };
 const snapshot: StoredOp = { kind: 'snapshot', index: 3, meta: encodeValue('m'), data: Uint8Array.of(7) };
 
-describe('the disk of a new run', () => {
-  it('holds what the protocol makes of the old one, and the store’s snapshot as it was', () => {
+describe('the disk of a recovered run', () => {
+  it("holds the protocol's converted state and the unchanged store snapshot", () => {
     const bench = new Bench();
     bench.area('old/server', set, append, snapshot);
     const log = [{ index: 4, value: 'new four' }];
@@ -184,14 +187,14 @@ describe('the disk of a new run', () => {
     ['values', set],
     ['entries', append],
     ['a snapshot', snapshot],
-  ])('is prepared where there is nothing but %s, and may come out empty', (_what, op) => {
+  ])('is prepared from a disk with only %s, even if the result is empty', (_what, op) => {
     const bench = new Bench();
     bench.area('old/server', op);
     expect(bench.salvage(() => ({}))).toEqual([[null, summary]]);
     expect(bench.area('new/server')).toEqual(nothing);
   });
 
-  it('is begun anew where an attempt was cut short, and left alone where it was whole', () => {
+  it('is overwritten after an interrupted attempt but kept after a complete one', () => {
     const bench = new Bench();
     bench.area('old/server', set);
     bench.area('new/server', append, snapshot);
@@ -201,7 +204,7 @@ describe('the disk of a new run', () => {
     expect(bench.area('new/server')?.values).toEqual(new Map([['k', encodeValue(1)]]));
   });
 
-  it('is written in batches that a disk can commit, the values last', () => {
+  it('is written in batches within the size limit, with the values last', () => {
     const bench = new Bench();
     const [meta, entry] = [encodeValue(0), encodeValue('entry')];
     const data = new Uint8Array(diskGroupBytesMax - meta.length - entry.length);
@@ -212,7 +215,7 @@ describe('the disk of a new run', () => {
     expect(bench.calls.slice(-2)).toEqual(['write snapshot,5', 'write 6,set']);
   });
 
-  it('is not written where the old one can’t be read', () => {
+  it("is not written if the old run's data cannot be read", () => {
     const bench = new Bench();
     bench.area('old/server', set);
     const broken = (cause: unknown) =>
@@ -225,7 +228,7 @@ describe('the disk of a new run', () => {
     expect(bench.area('new/server')).toEqual(nothing);
   });
 
-  it('is not there where the disk fails, at whichever call', () => {
+  it('stays empty if any disk call fails', () => {
     const calls = ['open new/server', 'open old/server', 'remove new/server', 'open new/server', 'write set'];
     for (const failsAt of calls.keys()) {
       const bench = new Bench();
@@ -238,8 +241,8 @@ describe('the disk of a new run', () => {
   });
 });
 
-describe('an administrator’s request', () => {
-  it('is refused by a protocol that can’t, and where nothing runs', () => {
+describe('administrator requests', () => {
+  it('fail with unsupported if the protocol cannot change voters, and with stopped for an unknown run', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const answers: RequestAnswer[] = [];
     const action = { kind: 'transferLeadership', to: 'n1' } as const;

@@ -10,10 +10,16 @@ import type { Disk, StoredImage, StoredOp } from '../ports.js';
 import { decodeImage, encodeOps } from './disk-codec.js';
 import { fillArea } from './fill-area.js';
 
-/** What the administrator must be shown before and after: how far the survivor's log goes, and how far it is certain. */
+/**
+ * What to show the administrator about an unsafe recovery: where the survivor's log ends, and how much of it
+ * is known to be committed.
+ */
 export type SalvageSummary = Omit<Salvaged, 'image'>;
 
-/** The writes that begin a new run, of which `self` is the only voter, with what an older run's server had on its disk. */
+/**
+ * Returns the writes that seed a new run, with `self` as its only voter, from the disk contents of an earlier
+ * run's server. Returns null if the protocol does not support this.
+ */
 export function salvageImage(
   protocol: AnyProtocol,
   stored: StoredImage,
@@ -21,7 +27,7 @@ export function salvageImage(
 ): { readonly ops: readonly StoredOp[]; readonly summary: SalvageSummary } | null {
   if (protocol.salvage === undefined) return null;
   const { image, ...summary } = protocol.salvage(decodeImage(stored), self);
-  // The values last: where there are any, all of it is there.
+  // Write the values last, so that their presence shows that the copy is complete.
   const ops: StoredOp[] = encodeOps([
     ...image.log.map(({ index, value }) => ({ kind: 'append', index, value }) as const),
     ...Object.entries(image.values).map(([key, value]) => ({ kind: 'set', key, value }) as const),
@@ -35,10 +41,12 @@ export function salvageImage(
 }
 
 /**
- * UNSAFE: prepares this node's disk for the run `to` with what it kept of `from`; then `to` may be started with this node as
- * its only voter, and others be made voters. Nothing of `from` is changed, and nothing of a run `to` that was prepared
- * before. Answers `summary` null then, and where the protocol can't or there is nothing of `from`; `error` when the disk
- * fails or holds what the protocol never wrote.
+ * UNSAFE: seeds this node's disk for run `to` with its data from run `from`. Afterwards `to` can be started
+ * with this node as its only voter, and other voters can be added. Never changes `from`, or a run `to` that
+ * is already prepared.
+ *
+ * `summary` is null if `to` was already prepared, the protocol does not support recovery, or there is no data
+ * from `from`. `error` is set if the disk fails or holds data that the protocol did not write.
  */
 export function salvageRun(
   options: {

@@ -13,7 +13,10 @@ import {
 import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
 import { evidenceFramesMax } from '../limits.js';
 
-/** A claim `slot=what`, or `slot=what<signer:slot` where it rests on another's saying the same. */
+/**
+ * Parses a claim `slot=what`, or `slot=what<signer:slot` if it depends on another signer's claim of the same
+ * value.
+ */
 function exclusive({ statement, body }: Signed<unknown>): Exclusive | null {
   if (statement !== 'claim') return null;
   const { text } = body as Claim;
@@ -23,7 +26,7 @@ function exclusive({ statement, body }: Signed<unknown>): Exclusive | null {
   return { slot, what, rests: { signer, slot: on, what } };
 }
 type Toy = Protocol<never, never, ToyMessage, ToyOptions>;
-/** Toys that lie in nothing they say, and are liars all the same. */
+/** A mutator that changes nothing, so that a toy node can be marked Byzantine. */
 const forgery: Forgery<ToyMessage> = {
   wordOf: () => ({ kind: 'other', leader: null }),
   learn: () => undefined,
@@ -39,13 +42,13 @@ const exclusiveToys = {
 
 type Question = Extract<Frame, { kind: 'statementsWanted' }>;
 
-/** Four nodes; `frames` are all that hosts say to hosts. */
+/** A cluster of four nodes. `frames` records all runtime-to-runtime frames. */
 class Hosts {
   readonly lab: Lab;
   readonly frames: { readonly from: NodeId; readonly to: NodeId; readonly frame: Frame }[] = [];
-  /** The contradictions that hosts have handed on. */
+  /** The equivocations that the runtimes have reported. */
   readonly found: string[] = [];
-  /** Whose answers are lost. */
+  /** Nodes whose runtime-to-runtime frames are dropped. */
   readonly silent = new Set<NodeId>();
 
   constructor() {
@@ -67,7 +70,7 @@ class Hosts {
     this.lab.run(100);
   }
 
-  /** `from` says this to `to`, with its own key. */
+  /** Sends a claim from `from` to `to`, signed with the sender's key. */
   say(from: number, to: number, text: string, runMs = 20): void {
     this.lab
       .node(from)
@@ -94,8 +97,8 @@ function claim(signer: NodeId, text: string): Signed<Claim> {
   };
 }
 
-describe('evidence', () => {
-  it('is two statements of one signer in one slot, told with the bytes that were signed', () => {
+describe('collecting evidence of equivocation', () => {
+  it('reports two conflicting statements of one signer with their signed bytes', () => {
     const hosts = new Hosts();
     hosts.say(1, 2, 'a=x');
     expect(hosts.evidence(2)).toEqual([]);
@@ -115,7 +118,7 @@ describe('evidence', () => {
     expect(hosts.frames).toEqual([]);
   });
 
-  it('is asked for where two others rest on different words of one signer', () => {
+  it('requests the original when another node depends on a different statement of the signer', () => {
     const hosts = new Hosts();
     hosts.say(1, 2, 'a=x');
     hosts.say(1, 3, 'a=y');
@@ -127,7 +130,7 @@ describe('evidence', () => {
     expect(hosts.evidence(3)).toEqual([]);
   });
 
-  it('is asked for as well when the word that others rest on comes last, or never', () => {
+  it("requests the originals even if the signer's own statement arrives last or never", () => {
     const last = new Hosts();
     last.say(1, 3, 'a=y');
     last.say(3, 2, 'vote=y<n1:a');
@@ -141,7 +144,7 @@ describe('evidence', () => {
     expect(never.evidence(2)).toMatchObject([{ signer: 'n1' }]);
   });
 
-  it('is found of whoever rests on what was never said, and says so to one alone', () => {
+  it('exposes a node that cites a non-existent statement to only one peer', () => {
     const hosts = new Hosts();
     for (const to of [2, 3, 4]) hosts.say(1, to, 'a=x');
     hosts.say(4, 3, 'vote=x<n1:a');
@@ -149,7 +152,7 @@ describe('evidence', () => {
     expect(hosts.evidence(2)).toMatchObject([{ signer: 'n4', slot: 'vote' }]);
   });
 
-  it('is found of whoever agrees with each word of another liar', () => {
+  it('exposes a colluder that endorses both versions of an equivocation', () => {
     const hosts = new Hosts();
     for (const [to, what] of [
       [2, 'x'],
@@ -166,7 +169,7 @@ describe('evidence', () => {
     ]);
   });
 
-  it('costs nothing while nobody lies', () => {
+  it('sends no frames while all nodes are correct', () => {
     const hosts = new Hosts();
     for (const to of [2, 3, 4]) hosts.say(1, to, 'a=x');
     for (const [from, to] of [
@@ -178,7 +181,7 @@ describe('evidence', () => {
     expect(hosts.frames).toEqual([]);
   });
 
-  it('is asked for again when the answer was lost, but not at once', () => {
+  it('retries a request after a delay if the reply was lost', () => {
     const hosts = new Hosts();
     hosts.say(1, 2, 'a=x');
     hosts.say(1, 3, 'a=y');
@@ -194,14 +197,14 @@ describe('evidence', () => {
     expect(hosts.evidence(2)).toHaveLength(1);
   });
 
-  it('is asked for a few times a second only, whatever a liar brings up', () => {
+  it('rate-limits the requests that a Byzantine node can trigger', () => {
     const hosts = new Hosts();
     for (let i = 0; i < 40; i++) hosts.say(1, 2, `${i}=x`, 1);
     for (let i = 0; i < 40; i++) hosts.say(4, 2, `vote${i}=y<n1:${i}`, 1);
     expect(new Set(hosts.questions.map(({ slots }) => JSON.stringify(slots))).size).toBeLessThanOrEqual(9);
   });
 
-  it('is still found where a liar brings up much else', () => {
+  it('still finds evidence while another Byzantine node triggers many requests', () => {
     const hosts = new Hosts();
     for (let i = 0; i < 20; i++) hosts.say(1, 2, `${i}=x`, 1);
     hosts.say(1, 2, 'a=x');
@@ -212,7 +215,7 @@ describe('evidence', () => {
   });
 });
 
-describe('another host', () => {
+describe('exchanging statements between runtimes', () => {
   const told = (hosts: Hosts, from: NodeId, text: string, by: NodeId): void => {
     const bytes = statementBytes('', labRun, claim(from, text));
     let signature = new Uint8Array();
@@ -224,7 +227,7 @@ describe('another host', () => {
     hosts.lab.run(20);
   };
 
-  it('is not believed: what it tells must have been asked for, and be signed', () => {
+  it('accepts only statements that were requested and are validly signed', () => {
     const hosts = new Hosts();
     hosts.say(1, 2, 'a=x');
     told(hosts, 'n1', 'a=y', 'n1');
@@ -237,7 +240,7 @@ describe('another host', () => {
     expect(hosts.evidence(2)).toHaveLength(1);
   });
 
-  it('is answered when its question has crossed, as slow motion, a pause and a cut let it', () => {
+  it('applies slow motion, pauses and partitions to requests', () => {
     const hosts = new Hosts();
     hosts.say(1, 3, 'a=x');
     const { host } = hosts.lab.node(3);
@@ -257,7 +260,7 @@ describe('another host', () => {
     expect(answersAfter(100)).toBe(1);
   });
 
-  it('is answered though another has filled its part of the room, and not once the run has stopped', () => {
+  it('replies to one peer while another floods the inbox, but not after the run stops', () => {
     const hosts = new Hosts();
     hosts.say(1, 3, 'a=x');
     const { host } = hosts.lab.node(3);
@@ -278,7 +281,7 @@ describe('another host', () => {
     expect(answered()).toEqual(['n4']);
   });
 
-  it('is told by liars, too, or their silence would give them away, but nothing of who lies with them; by nobody across a cut', () => {
+  it("replies even when Byzantine, except with colluders' statements or across a partition", () => {
     const hosts = new Hosts();
     hosts.say(1, 2, 'a=x');
     hosts.say(1, 3, 'a=y');

@@ -36,22 +36,27 @@ export type EvidenceContext = {
 };
 
 /**
- * A second of a lie brings up more than enough of it; the rest need not be asked after. All of these are for each voter by itself: a liar
- * would use up what the others' words need.
+ * Rate limits, per voter so that a Byzantine node cannot use up the budget of the others. One second of
+ * equivocation yields more than enough evidence.
  */
 const questionsPerSecond = 8;
 const answersPerSecond = 8;
 const checksPerSecond = 8;
-/** Slots on which one voter's statements are known to rest, the newest ones. */
+/** Maximum number of dependencies remembered per voter. The oldest are evicted. */
 const restsMax = 1_024;
-/** Slots that this node has asked after, the newest ones: as many as all voters bring up in a second. */
+/**
+ * Maximum number of recently requested slots that are remembered: what all voters can trigger in one second.
+ */
 const askedMax = 1_024;
-/** The same slot is asked after again: the question, or all answers, may have been lost. Lab ms. */
+/**
+ * Interval after which a slot may be requested again, because the request or all replies may have been lost.
+ * In cluster ms.
+ */
 const askAgainMs = 500;
 
-/** Who rests on what; `slot` is where it says so. */
+/** Records that the statement by `by` in `slot` depends on another node having signed `what`. */
 type Resting = { readonly what: string; readonly by: NodeId; readonly slot: string };
-/** Where a node may say one thing only. */
+/** A signer and a slot, in which that signer may make only one statement. */
 type Slot = readonly [NodeId, string];
 
 export type EvidenceImage = {
@@ -64,16 +69,19 @@ export type EvidenceImage = {
 };
 
 /**
- * Looks for two statements of one signer that an honest one can't both have made, among all that a run's server is told. Who lies to each half
- * in another way shows nobody both: that two others' words rest on different ones gives it away, and then this host asks the others' hosts
- * what they hold. Nothing is asked while nobody lies, and no Process hears of it.
+ * Searches the signed messages that a run's server receives for equivocation: two conflicting statements by
+ * one signer.
+ *
+ * A node that sends different statements to two halves of the cluster shows both to no single node. It is
+ * exposed when other nodes' statements depend on different versions, at which point this runtime requests the
+ * originals from its peers. No requests are sent while all nodes are correct, and no `Process` is involved.
  */
 export class Evidence {
   readonly #context: EvidenceContext;
   readonly #statements = new Statements();
-  /** By voter, then by slot: on what its statements rest, as it has first said. */
+  /** The first dependency that each voter declared, by voter and then by the slot it depends on. */
   readonly #rests = new Map<NodeId, Map<string, Resting>>();
-  /** When each slot was last asked after. */
+  /** The time at which each slot was last requested. */
   readonly #asked = new Map<string, number>();
   readonly #questions = new TokensOfEach(questionsPerSecond);
   readonly #answers = new TokensOfEach(answersPerSecond);
@@ -103,7 +111,7 @@ export class Evidence {
     this.#checks.restore(checks);
   }
 
-  /** Takes in the statements of a message that was delivered, all of whose signatures hold. */
+  /** Records the statements in a delivered message whose signatures have been verified. */
   heard(from: NodeId, message: unknown): void {
     for (const part of this.#context.protocol.signed?.partsOf(message) ?? []) {
       const said = this.#exclusive(part);
@@ -114,8 +122,8 @@ export class Evidence {
   }
 
   /**
-   * `club`: with whom this node lies, if it does. It keeps back what they have signed, and tells the rest like everybody else: who never
-   * answered would be known for a liar.
+   * Handles a statement request or reply. `colluders` is non-empty if this node is Byzantine. It then
+   * withholds its colluders' statements but otherwise replies normally, because silence would expose it.
    */
   receive(from: NodeId, frame: EvidenceFrame, club: readonly NodeId[] = []): void {
     const { voters, self } = this.#context;
@@ -134,7 +142,7 @@ export class Evidence {
 
   #statementOf(part: Signed<unknown>, from: NodeId): Statement {
     const { room, run } = this.#context;
-    // Copies: what came in is a view of a frame that may be large.
+    // Copy the signature, which is a view into a possibly large frame.
     return {
       bytes: statementBytes(room, run, part),
       signature: (part.signature ?? new Uint8Array()).slice(),
@@ -148,14 +156,18 @@ export class Evidence {
     const resting = this.#restingOn(keyOf(signer, said.slot));
     if (contradiction !== null) {
       this.#context.found(contradiction);
-      // Whoever is in league with a liar has agreed with each of its words, before those that were told it.
+      // A colluder will have endorsed both versions, each to the nodes that received it, so request those
+      // statements too.
       this.#ask(signer, resting.map(slotOf));
     }
     const other = resting.find(({ what }) => what !== said.what);
     if (isNews && other !== undefined) this.#ask(signer, [[signer, said.slot], slotOf(other)]);
   }
 
-  /** `by` says that it has a statement of another, who may have said something else to this node, or to a third. */
+  /**
+   * Records that a statement by `by` depends on another signer's statement, which may conflict with what this
+   * or a third node received.
+   */
   #rest(by: NodeId, { slot }: Exclusive, on: NonNullable<Exclusive['rests']>): void {
     if (on.signer === this.#context.self) return;
     const key = keyOf(on.signer, on.slot);
@@ -165,7 +177,7 @@ export class Evidence {
     this.#rests.set(by, own);
     if (!own.has(key)) remember(own, key, resting, restsMax);
     const before = this.#statements.held(on.signer, on.slot) ?? first;
-    // Either that signer lies, or whoever rests on what it has not said: both are asked after.
+    // Either the signer equivocated or `by` cites a statement that was never made. Request both.
     if (before !== undefined && before.what !== on.what)
       this.#ask(by, [[on.signer, on.slot], slotOf(resting)]);
   }
@@ -174,7 +186,10 @@ export class Evidence {
     return [...this.#rests.values()].flatMap((slots) => slots.get(key) ?? []);
   }
 
-  /** `because`: whose word gave cause to. */
+  /**
+   * Requests slots from all other voters. The request counts against the rate limit of `cause`, whose
+   * statement triggered it.
+   */
   #ask(because: NodeId, slots: readonly Slot[]): void {
     const { voters, self, run, clock, send } = this.#context;
     const nowMs = clock.nowMs();
@@ -209,7 +224,7 @@ export class Evidence {
     send(to, { kind: 'statements', run, statements: statements.slice(0, statementsPerFrameMax) });
   }
 
-  /** What somebody else holds: an answer to what was asked, that is news, and whose signature holds. */
+  /** Records a statement from a peer's reply if it was requested, is new and has a valid signature. */
   #check(statement: Statement): void {
     const { crypto, clock } = this.#context;
     const read = this.#read(statement);

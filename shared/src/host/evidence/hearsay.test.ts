@@ -5,8 +5,8 @@ import { Hearsay } from './hearsay.js';
 
 const say = (slot: string, what = 'x') => ({ slot: slot as SayingLater['slot'], what: () => what });
 
-describe('what others have said', () => {
-  it('is told once, together, and again where it is something else', () => {
+describe('UnsignedClaims', () => {
+  it('reports claims once, grouped by sender, and again only if they change', () => {
     const hearsay = new Hearsay();
     hearsay.heard('n1', [say('a'), say('b')]);
     hearsay.heard('n2', [say('a', 'y')]);
@@ -26,7 +26,7 @@ describe('what others have said', () => {
     expect(hearsay.take()).toEqual([]);
   });
 
-  it('is told by all receivers of the same slots where there is too much, whatever came together with what', () => {
+  it('samples the same slots regardless of arrival order and batching', () => {
     const slots = Array.from({ length: 500 }, (_, i) => `entry 3/${i}`);
     const told = (pieces: number, among = slots): string[] => {
       const hearsay = new Hearsay();
@@ -47,7 +47,7 @@ describe('what others have said', () => {
     expect(told(1)).not.toEqual(slots.slice(0, sayingsMax).sort());
   });
 
-  it('is worked out only where it may be told', () => {
+  it('evaluates only the claims that may be sampled', () => {
     const hearsay = new Hearsay();
     let worked = 0;
     const slots = Array.from({ length: 5_000 }, (_, i) => ({
@@ -61,7 +61,7 @@ describe('what others have said', () => {
     expect(worked).toBeLessThan(400);
   });
 
-  it('is nothing where it has no bounds', () => {
+  it('ignores claims whose slot or value is too long', () => {
     const hearsay = new Hearsay();
     hearsay.heard('n1', [say('s'.repeat(65)), say('a', 'x'.repeat(65))]);
     expect(hearsay.take()).toEqual([]);
@@ -69,18 +69,18 @@ describe('what others have said', () => {
     expect(hearsay.take()).toHaveLength(1);
   });
 
-  it('is told of so many senders at a time, and of each it is remembered what was told last', () => {
+  it('tracks at most 32 senders and evicts the least recent', () => {
     const hearsay = new Hearsay();
     for (let i = 0; i < 33; i++) hearsay.heard(`n${i}`, [say('a')]);
     expect(hearsay.take().map(({ from }) => from)).toEqual(Array.from({ length: 32 }, (_, i) => `n${i}`));
     hearsay.heard('n32', [say('a')]);
     expect(hearsay.take()).toHaveLength(1);
-    // The 33rd has driven out the first.
+    // The 33rd sender has evicted the first.
     for (const from of ['n1', 'n0']) hearsay.heard(from, [say('a')]);
     expect(hearsay.take().map(({ from }) => from)).toEqual(['n0']);
   });
 
-  it('is told again once so much else was that nobody remembers it', () => {
+  it('reports a claim again after it has been evicted', () => {
     const hearsay = new Hearsay();
     const tell = (slot: string): number => {
       hearsay.heard('n1', [say(slot)]);

@@ -1,29 +1,33 @@
 import { forgetOldest, type NodeId, type SayingLater, sayingLengthMax } from '../../core/index.js';
 import { sayingsMax, type TraceBody } from '../../trace/index.js';
 
-/** Of one sender what was told last, so that a repetition is not told again. */
+/** Number of recently reported claims remembered per sender, to avoid reporting repeats. */
 const rememberedMax = 256;
 const sendersMax = 32;
 
 type Said = Map<string, { readonly rank: number; readonly what: string }>;
-/** `last` gives way to the next that ranks before it; null while there is room. */
+/**
+ * `last` is the highest-ranked claim, which is evicted by any claim of lower rank. It is null until the
+ * buffer is full.
+ */
 type Waiting = { readonly said: Said; last: { readonly slot: string; readonly rank: number } | null };
 
-/** What was told last of each sender. */
+/** The most recently reported claims of each sender. */
 export type HearsayImage = readonly (readonly [
   from: NodeId,
   sayings: readonly (readonly [slot: string, what: string])[],
 ])[];
 
 /**
- * What others have said to this node that nobody signs, on its way into the trace: few at a time. Where there are more, all receivers keep
- * the same ones, by an order that follows from the slots alone: what two were told can be compared only where both tell it.
+ * Buffers the unsigned claims received from other nodes and samples them for the trace. When there are too
+ * many, every receiver keeps the same slots, chosen by a hash of the slot name, because two nodes' claims can
+ * be compared only for slots that both report.
  */
 export class Hearsay {
   readonly #waiting = new Map<NodeId, Waiting>();
   readonly #told = new Map<NodeId, Map<string, string>>();
 
-  /** Nothing waits while all that there is to tell has been told. */
+  /** Pending claims are not saved, because a checkpoint is taken only after the trace has been flushed. */
   image(): HearsayImage {
     return [...this.#told].map(([from, sayings]) => [from, [...sayings]] as const);
   }
@@ -32,7 +36,7 @@ export class Hearsay {
     for (const [from, sayings] of image) this.#told.set(from, new Map(sayings));
   }
 
-  /** `what` is asked only of those that may be told. */
+  /** Buffers a sender's claims. A claim's `what` is evaluated only if its slot may be sampled. */
   heard(from: NodeId, sayings: readonly SayingLater[]): void {
     if (sayings.length === 0) return;
     let waiting = this.#waiting.get(from);
@@ -54,7 +58,7 @@ export class Hearsay {
     }
   }
 
-  /** What waits, and waits no more. */
+  /** Removes the pending claims and returns them as trace events. */
   take(): Extract<TraceBody, { type: 'told' }>[] {
     const bodies: Extract<TraceBody, { type: 'told' }>[] = [];
     for (const [from, { said }] of this.#waiting) {
@@ -79,11 +83,11 @@ export class Hearsay {
   }
 }
 
-/** The same at every node, and without a pattern: FNV-1a. */
+/** Returns a pseudo-random rank that is the same on every node (FNV-1a). */
 function rankOf(slot: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < slot.length; i++) hash = Math.imul(hash ^ slot.charCodeAt(i), 0x01000193);
-  // Neighbours differ in their last digits, which move the upper bits too little.
+  // Mix again: consecutive slots differ only in their last digits, which barely affect the upper bits.
   hash = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);
   return (hash ^ (hash >>> 13)) >>> 0;
 }

@@ -17,7 +17,7 @@ import { Evidence, type EvidenceFrame } from './evidence.js';
 import type { Contradiction } from './statements.js';
 
 type Said = Signed<Exclusive & { readonly more?: string }>;
-/** Messages are lists of statements, which say themselves what they exclude. */
+/** A protocol whose messages are lists of statements that name their own slots. */
 const protocol: AnyProtocol = {
   ...toyProtocol,
   signed: { partsOf: (message) => message as Said[], exclusive: ({ body }) => body as Exclusive },
@@ -30,7 +30,7 @@ function said(signer: NodeId, slot: string, what: string, on?: readonly [NodeId,
   return { signer, instance: 'server', statement: 'said', body, signature: Uint8Array.of(1) };
 }
 
-/** The evidence of one host, what it says to others, and whose signatures it checks. */
+/** One evidence collector, with a record of the frames it sends and the signatures it verifies. */
 class Desk {
   readonly #scheduler = new Scheduler();
   readonly sent: (readonly [to: NodeId, frame: EvidenceFrame])[] = [];
@@ -58,7 +58,7 @@ class Desk {
     this.evidence.heard('b', statements);
   }
 
-  /** Another host hands these on, each signed with its signer's key unless `by` forges it. */
+  /** Delivers statements from another runtime, each signed by its signer unless `by` forges it. */
   tell(from: NodeId, statements: readonly Said[], by?: NodeId, room = 'room'): void {
     const told = statements.map((statement) => {
       const bytes = statementBytes(room, 'run1', statement);
@@ -71,7 +71,7 @@ class Desk {
     this.evidence.receive(from, { kind: 'statements', run: 'run1', statements: told });
   }
 
-  /** The slots that were asked after since the last time, each question once. */
+  /** Returns the slots of each request sent since the last call. */
   asked(): string[] {
     return this.sent.splice(0).flatMap(([to, frame]) => {
       if (to !== 'a' || frame.kind !== 'statementsWanted') return [];
@@ -85,15 +85,17 @@ class Desk {
   }
 }
 
-/** What `a` said is held, and `b` rests on something else. */
+/**
+ * Creates a collector that holds a statement by `a` and one by `b` that depends on a different version of it.
+ */
 function asking(): Desk {
   const desk = new Desk();
   desk.hear(said('a', 'one', 'x'), said('b', 'vote', 'y', ['a', 'one', 'y']));
   return desk;
 }
 
-describe('a host asks all others', () => {
-  it('for what a voter has said, and who rests on something else', () => {
+describe('requesting statements', () => {
+  it('asks all other voters for both a statement and the one that depends on a different version', () => {
     const desk = asking();
     const slots = [
       ['a', 'one'],
@@ -104,7 +106,7 @@ describe('a host asks all others', () => {
     );
   });
 
-  it('after nothing that it has said itself, that has no signature, or that is no voter’s', () => {
+  it('ignores its own statements, unsigned statements, non-voters and overlong slots', () => {
     const desk = new Desk();
     desk.hear(said('a', 'v', 'x', ['me', 'one', 'x']), said('b', 'v', 'y', ['me', 'one', 'y']));
     desk.hear(said('stranger', 'one', 'x'), said('stranger', 'one', 'y'));
@@ -117,7 +119,7 @@ describe('a host asks all others', () => {
     expect(desk.found).toMatchObject([{ signer: 'a', slot: fits }]);
   });
 
-  it('again after half a second, and no more once that is proven', () => {
+  it('repeats a request after 500 ms until the equivocation is proven', () => {
     const desk = asking();
     const again = (ms: number): string[] => {
       desk.asked();
@@ -131,7 +133,7 @@ describe('a host asks all others', () => {
     expect(again(600)).toEqual(['b vote']);
   });
 
-  it('eight times a second because of one voter’s words, and for another’s all the same', () => {
+  it('sends at most eight requests per second for each voter that triggers them', () => {
     const desk = new Desk();
     for (let i = 0; i < 9; i++) desk.hear(said('a', `${i}`, 'x'));
     for (let i = 0; i < 9; i++) desk.hear(said('b', `v${i}`, 'y', ['a', `${i}`, 'y']));
@@ -141,14 +143,14 @@ describe('a host asks all others', () => {
   });
 });
 
-describe('a host answers', () => {
+describe('replying to statement requests', () => {
   const ask = (desk: Desk, from: NodeId, ...slots: readonly (readonly [NodeId, string])[]): number[] => {
     desk.sent.length = 0;
     desk.evidence.receive(from, { kind: 'statementsWanted', run: 'run1', slots });
     return desk.sent.map(([, frame]) => (frame.kind === 'statements' ? frame.statements.length : 0));
   };
 
-  it('voters, with what it holds, as much as fits into one frame', () => {
+  it('replies only to voters, with as many stored statements as fit in one frame', () => {
     const desk = new Desk();
     const slots = Array.from({ length: statementsPerFrameMax + 1 }, (_, i) => ['a', `${i}`] as const);
     expect(ask(desk, 'b', ...slots)).toEqual([]);
@@ -158,7 +160,7 @@ describe('a host answers', () => {
     for (const nobody of ['stranger', 'me']) expect(ask(desk, nobody, ['a', '0'])).toEqual([]);
   });
 
-  it('each of them eight times a second', () => {
+  it('replies to each voter at most eight times per second', () => {
     const desk = new Desk();
     desk.hear(said('a', 'one', 'x'));
     const answers = (from: NodeId): number =>
@@ -170,8 +172,8 @@ describe('a host answers', () => {
   });
 });
 
-describe('what another host hands on', () => {
-  it('is checked where it is news of what was asked after, and believed where its signature holds', () => {
+describe('statements received from another runtime', () => {
+  it('are verified only if new and requested, and accepted only with a valid signature', () => {
     const desk = asking();
     desk.tell('c', [said('a', 'one', 'x'), said('a', 'other', 'y')]);
     desk.tell('c', [said('a', 'one', 'y')], undefined, 'another room');
@@ -184,7 +186,7 @@ describe('what another host hands on', () => {
     expect(desk.checked).toEqual(['a', 'a']);
   });
 
-  it('is checked eight times a second for each that does, whatever it makes up', () => {
+  it('are verified at most eight times per second for each sender', () => {
     const desk = asking();
     for (let i = 0; i < 20; i++) desk.tell('c', [said('a', 'one', `${i}`)], 'c');
     expect(desk.checked).toHaveLength(8);
@@ -192,7 +194,7 @@ describe('what another host hands on', () => {
     expect(desk.found).toHaveLength(1);
   });
 
-  it('is nothing where it is too large to be told', () => {
+  it('are ignored if the statement or signature is too large', () => {
     const desk = asking();
     const large = said('a', 'one', 'y');
     desk.tell('c', [{ ...large, body: { ...large.body, more: 'x'.repeat(2_048) } }]);

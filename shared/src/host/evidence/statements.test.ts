@@ -9,8 +9,8 @@ const statement = (text: string, from = 'n2'): Statement => ({
 const say = (statements: Statements, signer: string, slot: string, what: string) =>
   statements.hold(signer, { slot, what }, () => statement(`${slot}=${what}`));
 
-describe('the statements that a host remembers', () => {
-  it('contradict each other where one signer says two things in one slot, once', () => {
+describe('StatementStore', () => {
+  it('reports a conflict once when a signer makes two statements in one slot', () => {
     const statements = new Statements();
     expect(say(statements, 'n1', 'a', 'x')).toBeNull();
     expect(say(statements, 'n1', 'a', 'x')).toBeNull();
@@ -26,7 +26,7 @@ describe('the statements that a host remembers', () => {
     expect(statements.isProven('n3', 'a')).toBe(false);
   });
 
-  it('are no more than so many of each signer, the newest ones: a liar drives out nobody else’s', () => {
+  it("evicts a signer's oldest statements without affecting other signers", () => {
     const statements = new Statements();
     say(statements, 'n2', 'kept', 'x');
     for (let i = 0; i < 1_024; i++) say(statements, 'n1', `${i}`, 'x');
@@ -38,7 +38,7 @@ describe('the statements that a host remembers', () => {
     expect(say(statements, 'n2', 'kept', 'y')).not.toBeNull();
   });
 
-  it('prove of one signer only so often that it lies', () => {
+  it('reports at most eight conflicts per signer', () => {
     const statements = new Statements();
     const found = Array.from({ length: 20 }, (_, i) => {
       say(statements, 'n1', `${i}`, 'x');
@@ -48,7 +48,7 @@ describe('the statements that a host remembers', () => {
     expect(statements.isProven('n1', 'another')).toBe(true);
   });
 
-  it('are small: a large one is not kept', () => {
+  it('does not store an oversized statement', () => {
     const statements = new Statements();
     const large = statement('x'.repeat(statementBytesMax + 1));
     expect(statements.hold('n1', { slot: 'a', what: 'x' }, () => large)).toBeNull();

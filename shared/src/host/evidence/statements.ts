@@ -1,21 +1,24 @@
 import { forgetOldest, type NodeId, type Saying } from '../../core/index.js';
 import { evidenceBytesMax } from '../../trace/index.js';
 
-/** Slots of one signer that are remembered, the newest ones: a few windows of sequence numbers. */
+/** Number of most recent slots remembered per signer. Covers a few windows of sequence numbers. */
 const slotsPerSignerMax = 1_024;
-/** Larger ones are not kept: that of which the parts are small statements themselves is contradicted by these. */
+/**
+ * Maximum size of a stored statement. Larger statements consist of small ones, which expose any conflict
+ * themselves.
+ */
 export const statementBytesMax = evidenceBytesMax;
-/** Once so many slots prove it, nobody needs to hear that this signer lies again. */
+/** Number of proven equivocations after which no more are reported for a signer. */
 const provenPerSignerMax = 8;
 
-/** A signed statement as its signer made it: the bytes under the signature, and who handed it on here. */
+/** A signed statement: the signed bytes, the signature, and the node from which this node received it. */
 export type Statement = {
   readonly bytes: Uint8Array;
   readonly signature: Uint8Array;
   readonly from: NodeId;
 };
 
-/** One node has signed both, and an honest one signs one of them at most. */
+/** Two conflicting statements that one node signed for the same slot. A correct node signs at most one. */
 export type Contradiction = {
   readonly signer: NodeId;
   readonly slot: string;
@@ -25,7 +28,7 @@ export type Contradiction = {
 type Held = { readonly what: string; readonly statement: Statement; isProven: boolean };
 type Signer = { readonly slots: Map<string, Held>; provenCount: number };
 
-/** What each signer is remembered to have said, by slot. */
+/** The stored statements of each signer, by slot. */
 export type StatementsImage = readonly {
   readonly signer: NodeId;
   readonly provenCount: number;
@@ -33,8 +36,8 @@ export type StatementsImage = readonly {
 }[];
 
 /**
- * The first statement that each signer made in each slot, as far as it is remembered. All of them were checked. A liar fills its own
- * memory only.
+ * Stores the first verified statement of each signer in each slot. The limit is per signer, so a Byzantine
+ * node can evict only its own statements.
  */
 export class Statements {
   readonly #signers = new Map<NodeId, Signer>();
@@ -52,19 +55,25 @@ export class Statements {
       this.#signers.set(signer, { provenCount, slots: new Map(slots) });
   }
 
-  /** What this signer is remembered to have said in a slot; undefined for nothing. */
+  /** Returns the stored statement of a signer in a slot, if any. */
   held(signer: NodeId, slot: string): { readonly what: string; readonly statement: Statement } | undefined {
     return this.#signers.get(signer)?.slots.get(slot);
   }
 
-  /** Whether that this signer lies is beyond doubt: in this slot, or in so many others that it makes no difference. */
+  /**
+   * Returns whether the signer has been proven to equivocate in this slot, or in so many others that more
+   * proof is pointless.
+   */
   isProven(signer: NodeId, slot: string): boolean {
     const known = this.#signers.get(signer);
     if (known === undefined) return false;
     return known.provenCount >= provenPerSignerMax || known.slots.get(slot)?.isProven === true;
   }
 
-  /** Takes one in; `make` is asked where it is news. Answers with the contradiction that it makes, each slot once. */
+  /**
+   * Adds a statement, calling `make` only if it is new. Returns a proof if it conflicts with the stored one,
+   * at most once per slot.
+   */
   hold(signer: NodeId, { slot, what }: Saying, make: () => Statement): Contradiction | null {
     const known = this.#signer(signer);
     const held = known.slots.get(slot);

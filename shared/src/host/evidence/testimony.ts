@@ -15,26 +15,29 @@ export type TestimonyContext = {
   readonly host: HostContext;
   readonly spec: RunSpec;
   readonly links: FaultyLinks;
-  /** With whom this node lies, itself included; empty where it tells the truth. */
+  /** Returns the nodes with which this node colludes, including itself. Empty if it is correct. */
   readonly club: () => readonly NodeId[];
   readonly trace: (body: TraceBody) => void;
-  /** What slow motion adds to a way that takes so long, in lab ms. */
+  /** Returns the part of `fullMs` that slow motion adds as transit time, in cluster ms. */
   readonly transitMs: (fullMs: number) => number;
 };
 
-/** Null for what this protocol has not, or nobody reads. */
+/** The checkpoint of an `EquivocationDetector`. A part is null if the protocol lacks it or tracing is off. */
 export type TestimonyImage = {
   readonly evidence: EvidenceImage | null;
   readonly hearsay: HearsayImage | null;
   readonly inbox: InboxImage;
 };
 
-/** The word of others to one run's server, held against what it and others were told: signed, it is evidence; unsigned, hearsay. */
+/**
+ * Detects equivocation in the messages that a run's server receives. Conflicting signed statements become
+ * evidence. Unsigned claims go to the trace, where they are compared with those of other nodes.
+ */
 export class Testimony {
   readonly #context: TestimonyContext;
   readonly #evidence: Evidence | null;
   readonly #hearsay: Hearsay | null;
-  /** Questions and answers of other hosts, which pause and slow motion hold as they hold messages. */
+  /** Statement requests and replies from other runtimes. Pause and slow motion delay them like messages. */
   readonly #inbox: Inbox<EvidenceFrame>;
 
   constructor(context: TestimonyContext) {
@@ -65,7 +68,7 @@ export class Testimony {
           if (context.links.isCut(from, self)) return;
           host.heed(from, () => this.#evidence?.receive(from, frame, context.club()));
         },
-        // Nothing in these frames is checked on the way in: whose signature does not hold is no statement.
+        // The inbox does not verify these frames. `EvidenceCollector` checks each statement's signature.
         refuse: () => undefined,
       },
     );
@@ -86,13 +89,13 @@ export class Testimony {
       const read = decodeFrame(frame);
       assert(
         read.kind === 'statements' || read.kind === 'statementsWanted',
-        'only words about words wait here',
+        'this inbox holds only statement requests and replies',
       );
       return read;
     });
   }
 
-  /** A message has been delivered to the server. */
+  /** Inspects a message that was delivered to the server. */
   heard(from: NodeId, message: unknown): void {
     const { host, spec } = this.#context;
     this.#evidence?.heard(from, message);
@@ -100,7 +103,7 @@ export class Testimony {
     this.#hearsay.heard(from, spec.protocol.rules.sayings?.(message, host.self) ?? []);
   }
 
-  /** Takes a frame of so many bytes; one that finds no room is lost. */
+  /** Queues a frame of the given size, or drops it if the inbox is full. */
   receive(from: NodeId, frame: EvidenceFrame, bytes: number): void {
     const { links, transitMs } = this.#context;
     if (this.#evidence === null) return;
@@ -108,7 +111,7 @@ export class Testimony {
     this.#inbox.add(from, frame, bytes, delayMs + transitMs(slowMotionBulkTransitMs));
   }
 
-  /** Puts into the trace what was told to this node since the last time. */
+  /** Emits the unsigned claims received since the last call to the trace. */
   tell(): void {
     for (const body of this.#hearsay?.take() ?? []) this.#context.trace(body);
   }
@@ -126,7 +129,7 @@ export class Testimony {
     host.onEvidence(spec.run, contradiction);
   }
 
-  /** They meet the lab's faults too, unseen. */
+  /** Sends a frame subject to injected network faults, without tracing it. */
   #send(to: NodeId, frame: EvidenceFrame): void {
     const { host, links } = this.#context;
     const { copies } = links.depart(to);

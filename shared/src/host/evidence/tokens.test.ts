@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { TokensOfEach } from './tokens.js';
 
-/** How many of ten tries at this moment are within the bound. */
+/** Returns how many of ten attempts at this time are allowed. */
 const spent = (tokens: TokensOfEach, node: string, nowMs: number): number =>
   Array.from({ length: 10 }, () => tokens.spend(node, nowMs)).filter((isWithin) => isWithin).length;
 
-test('each node has so many at once, and as many again within a second, but never more', () => {
+test('allows each node a burst and refills it over one second, up to the burst size', () => {
   const tokens = new TokensOfEach(4);
   expect(spent(tokens, 'a', 5_000)).toBe(4);
   expect(spent(tokens, 'a', 5_249)).toBe(0);
@@ -15,7 +15,7 @@ test('each node has so many at once, and as many again within a second, but neve
   expect(spent(tokens, 'a', 90_000)).toBe(4);
 });
 
-test('a clock that goes back earns nobody anything, and costs nobody anything', () => {
+test('neither adds nor removes tokens when the clock goes backwards', () => {
   const tokens = new TokensOfEach(4);
   tokens.spend('a', 5_000);
   expect(spent(tokens, 'a', 1_000)).toBe(3);

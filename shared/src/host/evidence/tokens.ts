@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/index.js';
 
-/** So many at once, and so many a second of lab time. */
+/** A token bucket that holds `perSecond` tokens and refills at that rate in cluster time. */
 class Tokens {
   readonly #perSecond: number;
   #left: number;
@@ -16,7 +16,7 @@ class Tokens {
     return [this.#lastMs, this.#left];
   }
 
-  /** Whether one more is within the bound. */
+  /** Consumes one token, or returns false if none is left. */
   spend(nowMs: number): boolean {
     const earned = (Math.max(0, nowMs - this.#lastMs) / 1_000) * this.#perSecond;
     this.#left = Math.min(this.#perSecond, this.#left + earned);
@@ -27,10 +27,10 @@ class Tokens {
   }
 }
 
-/** What each node has left, and since when. */
+/** Each node's remaining tokens and the time of its last refill. */
 export type TokensImage = readonly (readonly [node: NodeId, lastMs: number, left: number])[];
 
-/** The same for each node by itself: who uses up its own leaves the others theirs. */
+/** A token bucket per node, so that one node cannot use up the budget of another. */
 export class TokensOfEach {
   readonly #perSecond: number;
   readonly #nodes = new Map<NodeId, Tokens>();
@@ -48,7 +48,10 @@ export class TokensOfEach {
       this.#nodes.set(node, new Tokens(this.#perSecond, lastMs, left));
   }
 
-  /** Whether one more of this node's is within the bound. The caller knows that there are few nodes. */
+  /**
+   * Consumes one of the node's tokens, or returns false if none is left. The caller must bound the number of
+   * nodes.
+   */
   spend(node: NodeId, nowMs: number): boolean {
     const tokens = this.#nodes.get(node) ?? new Tokens(this.#perSecond, nowMs);
     this.#nodes.set(node, tokens);

@@ -5,7 +5,7 @@ import { fillArea } from '../disk/fill-area.js';
 import type { Disk, StoredOp } from '../ports.js';
 import { decodeImage, encodeImage } from './image-bytes.js';
 
-/** For each area the writes that bring an empty one there. */
+/** For each area, the writes that recreate it. */
 type Areas = readonly (readonly [area: string, ops: readonly StoredOp[]])[];
 
 const bytes = v.instance(Uint8Array);
@@ -17,8 +17,8 @@ const op = v.variant('kind', [
 const AreasSchema: v.GenericSchema<unknown, Areas> = v.array(v.tuple([v.string(), v.array(op)]));
 
 /**
- * Writes down what a disk holds of a run, to go with a host's image: together they are a node. That host has nothing under way there, and stands
- * still until this is done.
+ * Serialises a run's disk areas. Together with a runtime checkpoint, the result describes a whole node. The
+ * runtime must be paused, with no pending disk operations, until `done` is called.
  */
 export function diskImageOf(
   disk: Disk,
@@ -40,7 +40,10 @@ export function diskImageOf(
   });
 }
 
-/** Has a disk hold what another held of a run, before a host goes on there. Throws `ImageError`; `done` hears what the disk says. */
+/**
+ * Writes the output of `exportDisk` to a disk, before a runtime is restored on it. Throws a `CheckpointError`
+ * for invalid input and passes disk errors to `done`.
+ */
 export function fillDisk(disk: Disk, image: Uint8Array, done: (error: Error | null) => void): void {
   const areas = decodeImage(image, AreasSchema);
   if (areas.length === 0) return done(null);

@@ -1,31 +1,36 @@
 import * as v from 'valibot';
 import { decodeValue, encodeValue, WireError } from '../../wire/index.js';
 
-/** Rises with every change of what an image holds, the states of Processes among it. */
+/**
+ * The checkpoint format version. Increase it whenever the contents change, including the state of any
+ * `Process`.
+ */
 const version = 2;
-/** A store and its last snapshot may take so much, and a log so many entries. */
+/** Large enough for a store, its last snapshot and a log. */
 const limits = { stringBytesMax: 1024 * 1024, binaryBytesMax: 64 * 1024 * 1024, itemsMax: 1_000_000 };
 
-/** Bytes that are no image that this version can go on from. The message says what is wrong with them. */
+/** Thrown when bytes are not a checkpoint that this version can restore. The message gives the reason. */
 export class ImageError extends Error {
-  override readonly name = 'ImageError';
+  override readonly name = 'CheckpointError';
 }
 
 export function encodeImage(image: unknown): Uint8Array {
   return encodeValue([version, image]);
 }
 
-/** Reads what `encodeImage` wrote, from wherever it comes. Throws `ImageError`. */
+/**
+ * Decodes and validates untrusted output of `encodeCheckpoint`. Throws a `CheckpointError` if it is invalid.
+ */
 export function decodeImage<Image>(bytes: Uint8Array, schema: v.GenericSchema<unknown, Image>): Image {
   const [written, image] = fieldsOf(bytes);
   if (written !== version)
     throw new ImageError(
-      `this is an image of version ${written}, and this page reads ${version}: open it with the page that made it`,
+      `this checkpoint has version ${written}, but this page reads version ${version}: open it with the page that created it`,
     );
   const parsed = v.safeParse(schema, image, { abortEarly: true });
   if (parsed.success) return parsed.output;
   const [issue] = parsed.issues;
-  throw new ImageError(`the image is damaged: ${v.getDotPath(issue) ?? 'all of it'}: ${issue.message}`);
+  throw new ImageError(`the checkpoint is damaged: ${v.getDotPath(issue) ?? 'root'}: ${issue.message}`);
 }
 
 function fieldsOf(bytes: Uint8Array): readonly unknown[] {
@@ -34,7 +39,7 @@ function fieldsOf(bytes: Uint8Array): readonly unknown[] {
     if (Array.isArray(fields) && typeof fields[0] === 'number') return fields;
   } catch (error) {
     if (!(error instanceof WireError)) throw error;
-    throw new ImageError(`no image: ${error.message}`, { cause: error });
+    throw new ImageError(`not a checkpoint: ${error.message}`, { cause: error });
   }
-  throw new ImageError('no image: give the bytes that were saved as one');
+  throw new ImageError('not a checkpoint: pass the bytes of a saved checkpoint');
 }

@@ -8,7 +8,10 @@ import { diskImageOf, fillDisk } from './disk-image.js';
 import { imageOf, readImage } from './image.js';
 import { ImageError } from './image-bytes.js';
 
-/** What thousands of simulated runs go through is tried there (`sim/images.test.ts`); here is what none of them meets. */
+/**
+ * Creates a paused harness. These tests cover the cases that the simulated runs in `sim/images.test.ts` never
+ * reach.
+ */
 function paused(options: Partial<LabOptions> = {}): Lab {
   const lab = new Lab({ nodes: 2, ...options }).start();
   for (const { host } of lab.nodes) host.setPace(1, true);
@@ -18,19 +21,19 @@ function paused(options: Partial<LabOptions> = {}): Lab {
 
 function imageFrom({ host }: LabNode): Uint8Array {
   const image = imageOf(host);
-  if (image === null) throw new Error('it is not quiet');
+  if (image === null) throw new Error('the runtime is not idle');
   return image;
 }
 
-/** As somebody with an editor would have it. */
+/** Returns a checkpoint with its fields edited. */
 function edited(image: Uint8Array, edit: (fields: { [name: string]: unknown }) => void): Uint8Array {
   const [version, fields] = decodeValue(image) as [number, { [name: string]: unknown }];
   edit(fields);
   return encodeValue([version, fields]);
 }
 
-describe('an image of a host', () => {
-  it('is there while the lab stands still and nothing is under way, and not before', () => {
+describe('runtime checkpoints', () => {
+  it('can be taken only while the runtime is paused and idle', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const node = lab.node(1);
     expect(imageOf(node.host)).toBeNull();
@@ -47,7 +50,7 @@ describe('an image of a host', () => {
     expect(imageOf(node.host)).not.toBeNull();
   });
 
-  it('makes another like it', () => {
+  it('restore to a runtime that yields the same checkpoint', () => {
     const lab = paused();
     const node = lab.node(1);
     node.hear('n2', { type: 'say', text: 'waits' });
@@ -62,7 +65,7 @@ describe('an image of a host', () => {
     expect(imageFrom(node)).toEqual(image);
   });
 
-  it("keeps the lab's faults, and a clock that was set ahead for one is not set ahead again", () => {
+  it('keep injected faults and do not apply a clock jump twice', () => {
     const lab = paused();
     const node = lab.node(1);
     node.host.setFaults(labRun, []);
@@ -84,7 +87,7 @@ describe('an image of a host', () => {
     expect(node.host.run(labRun)?.faultCounts()).toEqual({ cut: 1 });
   });
 
-  it('holds what users have asked since the lab stands still, and who asks to hear of it does', () => {
+  it('keep requests made while paused and let the caller reattach to them', () => {
     const lab = paused();
     const node = lab.node(1);
     const operation = encodeOperation({ op: 'put', path: '/a', value: 1 });
@@ -100,7 +103,7 @@ describe('an image of a host', () => {
     expect(answers).toEqual([true]);
   });
 
-  it('does not change with the host', () => {
+  it('are not affected by later changes to the runtime', () => {
     const lab = paused();
     const node = lab.node(1);
     const image = imageFrom(node);
@@ -112,7 +115,7 @@ describe('an image of a host', () => {
   });
 });
 
-/** Two of them, the first with more in its store than goes in one chunk, and a snapshot of it on its way to the other. */
+/** Creates two nodes and starts sending a snapshot of several chunks from the first to the second. */
 function sending(spec: LiarSpec | null = null): Lab {
   const lab = new Lab({ nodes: 2 }).start();
   const value = 'x'.repeat(14_000);
@@ -136,7 +139,7 @@ function sending(spec: LiarSpec | null = null): Lab {
   return lab;
 }
 
-/** Other hosts go on from images of both. */
+/** Replaces every runtime with one restored from its checkpoint. */
 function replaceAll(lab: Lab): void {
   for (const { host } of lab.nodes) host.setPace(1, true);
   lab.run(50);
@@ -152,9 +155,9 @@ function expectInstalled(lab: Lab): void {
   expect(receiver).toBe(sender);
 }
 
-describe('a snapshot that is under way between two hosts', () => {
+describe('a snapshot transfer in progress', () => {
   it.each(Array.from({ length: 12 }, (_, i) => i))(
-    'arrives though others take their places after %i ms',
+    'completes when both nodes are restored from checkpoints after %i ms',
     (afterMs) => {
       const lab = sending();
       lab.run(afterMs);
@@ -164,7 +167,7 @@ describe('a snapshot that is under way between two hosts', () => {
     },
   );
 
-  it('leaves when the liar that has kept it back goes on as an honest node', () => {
+  it('starts when a Byzantine node that withheld the snapshot is restored as a correct node', () => {
     const lab = sending({ strategies: ['silent'], plan: 1, club: [] });
     lab.run(100);
     expect(lab.node(1).seen('snapshotSent')).toEqual([]);
@@ -174,8 +177,8 @@ describe('a snapshot that is under way between two hosts', () => {
   });
 });
 
-describe('an image of a disk', () => {
-  it('has another disk hold the same of that run, so that a node can crash after it went on elsewhere', () => {
+describe('disk export', () => {
+  it("copies a run's areas to another disk, from which a node can start", () => {
     const lab = new Lab({ nodes: 2 }).start();
     const [one, other] = [lab.node(1), lab.node(2)];
     one.do([
@@ -209,7 +212,7 @@ describe('an image of a disk', () => {
     });
   });
 
-  it('is refused where it is none', () => {
+  it('rejects an invalid export', () => {
     const { disk } = new Lab({ nodes: 1 }).node(1);
     expect(() =>
       fillDisk(disk, encodeValue([1, [['run/server', [{ kind: 'erase' }]]]]), () => undefined),
@@ -217,25 +220,25 @@ describe('an image of a disk', () => {
   });
 });
 
-describe('whoever reads an image', () => {
+describe('reading a checkpoint', () => {
   const image = imageFrom(paused().node(1));
 
   it.each([
-    ['no bytes at all', new Uint8Array(), /no image: /],
-    ['something else', encodeValue({ a: 1 }), /no image: /],
-    ['one that came in half', image.subarray(0, image.length / 2), /no image: /],
-    ['one of another version', encodeValue([99, {}]), /version 99.*open it with the page that made it/],
-    ['one without its clock', edited(image, (fields) => delete fields['clock']), /damaged: clock/],
+    ['empty input', new Uint8Array(), /not a checkpoint: /],
+    ['something else', encodeValue({ a: 1 }), /not a checkpoint: /],
+    ['a truncated checkpoint', image.subarray(0, image.length / 2), /not a checkpoint: /],
+    ['a checkpoint of another version', encodeValue([99, {}]), /version 99.*open it with the page that created it/],
+    ['a checkpoint without a clock', edited(image, (fields) => delete fields['clock']), /damaged: clock/],
     [
-      'one whose clock stands for ever',
-      edited(image, (fields) => Object.assign(fields['clock'] as object, { pace: 0 })),
-      /damaged: clock\.pace/,
+      'a checkpoint with a time scale of zero',
+      edited(image, (fields) => Object.assign(fields['clock'] as object, { timeScale: 0 })),
+      /damaged: clock\.timeScale/,
     ],
-  ])('says what is wrong with %s', (_what, bytes, why) => {
+  ])('explains what is wrong with %s', (_what, bytes, why) => {
     expect(() => readImage(bytes)).toThrow(why);
   });
 
-  it('gets an error, or a host that others need not fear, whatever byte of it was changed', () => {
+  it('throws only CheckpointError when a random byte is changed', () => {
     const random = seedRandom(1, 'image');
     const lab = paused();
     const node = lab.node(1);

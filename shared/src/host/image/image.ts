@@ -7,8 +7,8 @@ import type { HostImage, RunImage } from './images.js';
 import { HostImageSchema } from './schema.js';
 
 /**
- * Writes down all that a host holds: nothing that happens to it later changes that. Null while it is not quiet. Its lab has to stand still; then ask
- * again a moment later.
+ * Serialises a runtime's complete state. Returns null unless the runtime is paused and idle, so pause it
+ * first and retry shortly if necessary.
  */
 export function imageOf(host: Host): Uint8Array | null {
   const { context, runs, peersUp, hasNews } = host.parts;
@@ -32,14 +32,18 @@ export function imageOf(host: Host): Uint8Array | null {
   return encodeImage(image);
 }
 
-/** Reads what `imageOf` wrote, from wherever it comes. Throws `ImageError`. */
+/**
+ * Decodes and validates untrusted output of `takeCheckpoint`. Throws a `CheckpointError` if it is invalid.
+ */
 export function readImage(bytes: Uint8Array): HostImage {
   return decodeImage(bytes, HostImageSchema);
 }
 
 /**
- * Has a new host go on from an image, whose `self` and `life` it was made with, its lab standing still as the other's did, on a disk that holds what that one's
- * held. Who lied is honest. It has no answers for those who asked the other host unless they say so by `Run#hear`. Throws `ImageError`.
+ * Restores a checkpoint into a new runtime, which stays paused. The runtime must have the checkpoint's `self`
+ * and `incarnation`, and a disk with the original's contents. A Byzantine node is restored as a correct one.
+ * Results of pending requests are discarded unless callers use `Run#reattachRequest`. Throws a
+ * `CheckpointError` on failure.
  */
 export function restoreHost(
   host: Host,
@@ -51,7 +55,7 @@ export function restoreHost(
   } catch (cause) {
     host.close();
     const why = cause instanceof Error ? cause.message : String(cause);
-    throw new ImageError(`nobody can go on from this image: ${why}`, { cause });
+    throw new ImageError(`cannot restore this checkpoint: ${why}`, { cause });
   }
 }
 
@@ -71,7 +75,7 @@ function restore({ parts }: Host, image: HostImage, specOf: (run: RunImage) => R
 
 function specOf(image: RunImage, protocol: AnyProtocol | null): RunSpec {
   const { run, voters, options } = image;
-  if (protocol === null) throw new ImageError(`there is no protocol ${image.protocol} here`);
+  if (protocol === null) throw new ImageError(`unknown protocol ${image.protocol}`);
   const instances = image.instances.map(([name]) => name);
   return { run, protocol, voters, options: protocol.parseOptions(options), instances };
 }

@@ -13,8 +13,8 @@ import type { ExchangeImage, Parcel } from '../snapshots/snapshot-exchange.js';
 import type { RequestsImage } from '../user-requests.js';
 
 /**
- * All of a run that is quiet at one node. What only makes it faster is left out, and so is that it lies: whoever goes on from there is honest,
- * and sends the snapshots that the liar has kept back.
+ * The checkpoint of an idle run on one node. Caches and Byzantine behaviour are omitted: a restored node is
+ * correct, and sends any snapshots that it had withheld.
  */
 export type RunImage = Pick<RunSpec, 'run' | 'voters' | 'options'> & {
   readonly protocol: string;
@@ -38,7 +38,7 @@ export type RunImage = Pick<RunSpec, 'run' | 'voters' | 'options'> & {
   readonly proposals: readonly Proposal[];
 };
 
-/** All that a host holds. */
+/** The complete state of a runtime. */
 export type HostImage = {
   readonly self: NodeId;
   readonly life: number;

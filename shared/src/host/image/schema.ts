@@ -85,7 +85,8 @@ const silent = v.strictObject({
   request: v.nullable(request),
 });
 const instance = v.strictObject({
-  // A Process alone knows what its state looks like. One that is none ends the node as a broken rule does, when it takes a step.
+  // Only a `Process` knows the shape of its state. Invalid state fails the node at its next step, like a
+  // failed assertion.
   state: v.unknown(),
   timers: v.array(v.tuple([name, number, place])),
   lastDurable: CounterSchema,
@@ -99,9 +100,9 @@ const instance = v.strictObject({
     v.strictObject({ type: v.literal('query'), query: CounterSchema, operation, atIndex: CounterSchema }),
   ),
   snapshot: v.nullable(snapshot),
-  asked: v.array(v.tuple([asked, place])),
+  pausedRequests: v.array(v.tuple([asked, place])),
   role: v.string(),
-  told: v.string(),
+  lastTracedState: v.string(),
 });
 
 const statement = v.strictObject({ bytes, signature: bytes, from: name });
@@ -169,7 +170,7 @@ const tally = v.strictObject({
   reportsMissing: CounterSchema,
 });
 
-/** What the image of a host looks like, for one that comes from a file. */
+/** Validates a runtime checkpoint that was loaded from a file. */
 export const HostImageSchema: v.GenericSchema<unknown, HostImage> = v.strictObject({
   self: name,
   life: CounterSchema,

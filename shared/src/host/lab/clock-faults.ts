@@ -2,14 +2,17 @@ import type { ClockBound, NodeId } from '../../core/index.js';
 import { anyNode, clockRateRange, type FaultEntry } from '../../faults/index.js';
 import type { LabClock } from './lab-clock.js';
 
-/** Which faults have moved the clock, and at what rate it goes for them. */
+/** The ids of the clock faults already applied, and the resulting clock rate. */
 export type ClockFaultsImage = { readonly done: readonly string[] | null; readonly rate: number };
 
-/** The lab's faults on one node's clock. Nobody tells its Processes: they find out by what comes of it, or never. */
+/** Applies injected clock faults to one node's local clock. Its processes are not notified. */
 export class ClockFaults {
   readonly #self: NodeId;
   readonly #clock: LabClock;
-  /** Those that have moved the clock: each does so once, in one life, and ending it moves nothing back. Null before a life is told of any. */
+  /**
+   * Ids of the faults already applied. Each moves the clock once per incarnation, and removing it does not
+   * move the clock back. Null until this incarnation receives its first fault list.
+   */
   #done: ReadonlySet<string> | null = null;
   #rate = 1;
 
@@ -27,7 +30,7 @@ export class ClockFaults {
     return { done: this.#done && [...this.#done], rate: this.#rate };
   }
 
-  /** The clock has an image of its own, which goes at that rate already. */
+  /** Does not change the clock, whose own checkpoint already includes the rate. */
   restore({ done, rate }: ClockFaultsImage): void {
     this.#done = done && new Set(done);
     this.#rate = rate;

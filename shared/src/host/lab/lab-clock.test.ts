@@ -12,20 +12,20 @@ function setUp(startMs = 0): { clock: LabClock; scheduler: Scheduler; run: (unti
   return { clock, scheduler, run: (untilMs) => advance(scheduler, untilMs) };
 }
 
-/** Runs what is due, then stands at `untilMs`. */
+/** Runs all due callbacks and advances time to `untilMs`. */
 function advance(scheduler: Scheduler, untilMs: number): void {
   scheduler.schedule(untilMs - scheduler.nowMs, () => undefined);
   while (scheduler.runNext(untilMs));
 }
 
-describe('the lab clock', () => {
-  it('goes with the machine at real time', () => {
+describe('ClusterClock', () => {
+  it("follows the machine's clock at normal speed", () => {
     const { clock, run } = setUp(100);
     run(40);
     expect(clock.nowMs()).toBe(140);
   });
 
-  it('goes slower in slow motion, and so do the timers set before', () => {
+  it('slows down in slow motion, including timers that were set earlier', () => {
     const { clock, run, scheduler } = setUp();
     const firedMs: number[] = [];
     clock.schedule(20, () => firedMs.push(scheduler.nowMs));
@@ -38,7 +38,7 @@ describe('the lab clock', () => {
     expect(clock.nowMs()).toBeCloseTo(10 + 401 / 40);
   });
 
-  it('stands still while paused, fires nothing, and goes on with the time that timers had left', () => {
+  it('stops while paused and resumes timers with their remaining time', () => {
     const { clock, run, scheduler } = setUp();
     const firedMs: number[] = [];
     clock.schedule(20, () => firedMs.push(scheduler.nowMs));
@@ -54,7 +54,7 @@ describe('the lab clock', () => {
     expect(firedMs).toEqual([5_005]);
   });
 
-  it('asks the machine for one timer, however often what waits is put off', () => {
+  it('uses one machine timer however often a callback is postponed', () => {
     const scheduler = new Scheduler();
     const machine = scheduler.clock(() => true);
     let asked = 0;
@@ -75,7 +75,7 @@ describe('the lab clock', () => {
     expect([firedMs, asked]).toEqual([[145], 2]);
   });
 
-  it('is set ahead, which makes due what lies between', () => {
+  it('fires the timers that it skips when moved forwards', () => {
     const { clock, run, scheduler } = setUp();
     const fired: string[] = [];
     clock.schedule(50, () => fired.push('near'));
@@ -90,7 +90,7 @@ describe('the lab clock', () => {
     expect([fired, scheduler.nowMs]).toEqual([['near', 'far'], 400]);
   });
 
-  it('is set back: it shows nothing twice, but stands still, and its timers wait with it', () => {
+  it('stops, together with its timers, instead of going backwards when set back', () => {
     const { clock, run, scheduler } = setUp();
     const firedMs: number[] = [];
     run(100);
@@ -104,7 +104,7 @@ describe('the lab clock', () => {
     expect([clock.nowMs(), firedMs]).toEqual([120, [100, 1_140]]);
   });
 
-  it('tells by the clock that it goes by when it shows a time', () => {
+  it("converts its own time to the parent clock's time", () => {
     const { clock, run } = setUp();
     run(100);
     clock.setPace(1 / 4);
@@ -112,7 +112,7 @@ describe('the lab clock', () => {
     expect([clock.whenMs(100), clock.whenMs(125)]).toEqual([140, 240]);
   });
 
-  it('fires in the order of due times, ties in the order of the calls, and what is called off never', () => {
+  it('fires timers by due time, then in scheduling order, and skips cancelled ones', () => {
     const { clock, run } = setUp();
     const fired: string[] = [];
     clock.schedule(10, () => fired.push('b'));
@@ -124,7 +124,7 @@ describe('the lab clock', () => {
     expect(fired).toEqual(['a', 'b', 'c']);
   });
 
-  it('stops at once when a timer pauses it: others that are due wait', () => {
+  it('holds back other due timers when a timer pauses the clock', () => {
     const { clock, run } = setUp();
     const fired: string[] = [];
     clock.schedule(10, () => {
@@ -139,7 +139,7 @@ describe('the lab clock', () => {
     expect(fired).toEqual(['pauses', 'waits']);
   });
 
-  it('calls nothing after it was closed, what is asked of it later included', () => {
+  it('runs no callbacks after close, including those scheduled later', () => {
     const { clock, run, scheduler } = setUp();
     const fired: string[] = [];
     clock.schedule(10, () => fired.push('before'));
@@ -150,12 +150,12 @@ describe('the lab clock', () => {
     expect(scheduler.runNext(Number.POSITIVE_INFINITY)).toBe(false);
   });
 
-  it.each([0, -1, Number.NaN, Number.POSITIVE_INFINITY])('refuses a pace of %s', (value) => {
+  it.each([0, -1, Number.NaN, Number.POSITIVE_INFINITY])('rejects a speed of %s', (value) => {
     const { clock } = setUp();
     expect(() => clock.setPace(value)).toThrow(RangeError);
   });
 
-  it('never fires before its time and never goes back, at any pace, however it is moved', () => {
+  it('never fires early or goes backwards under any speed changes and moves', () => {
     const change = fc.record({
       afterMs: fc.double({ min: 0.01, max: 700, noNaN: true }),
       pace: fc.constantFrom(1, 1 / 3, 1 / 7, 1 / 40, 1 / 41),
@@ -190,7 +190,7 @@ describe('the lab clock', () => {
     );
   });
 
-  it('lets a callback that waits for a due time find it reached, so that nobody waits again within the same moment', () => {
+  it('has reached the due time when a callback runs, so that the callback does not reschedule endlessly', () => {
     const { clock, run } = setUp();
     clock.setPace(1 / 3);
     let waits = 0;
@@ -201,7 +201,7 @@ describe('the lab clock', () => {
     };
     for (const startMs of [0.1, 0.2, 0.3]) clock.schedule(startMs, wait);
     run(100);
-    // Once for its start, once for the due time, and once more where adding up had rounded down.
+    // Each callback runs at its start, at the due time, and once more if the sum was rounded down.
     expect(waits).toBeLessThanOrEqual(9);
   });
 });

@@ -1,12 +1,13 @@
 import { type Place, TimerQueue } from '../../core/index.js';
 import type { Clock } from '../ports.js';
 
-/** Calls a scheduled callback off; harmless when it has already run. */
+/** Cancels a scheduled callback. Does nothing if it has already run. */
 export type Cancel = () => void;
 
 /**
- * What a clock shows, and by which time of the one below it: no machine's, which is another one elsewhere. `wakes` says where it stands there to
- * be woken, and for what time of its own.
+ * The checkpoint of a `ClusterClock`. `realMs` refers to the parent clock, and is 0 if the parent is the
+ * machine's clock, which differs between machines. `wakes` is the clock's position in its parent's timer
+ * queue and the local time at which it is due.
  */
 export type ClockImage = {
   readonly labMs: number;
@@ -17,19 +18,22 @@ export type ClockImage = {
   readonly wakes: { readonly forMs: number; readonly at: Place } | null;
 };
 
-/** Far above the rounding of times in ms, far below what anyone notices. */
+/** Tolerance for floating-point error in times: far above the rounding error and far too small to notice. */
 const roundingMs = 1e-6;
 
 /**
- * A clock that goes by another one, at a pace of its own. A host has one for the lab, which goes by the machine's: messages live on it, and a
- * pause stops it. On top of that each run has one for its Processes and their timers, as right or wrong as the node's clock is made.
+ * A clock that follows a parent clock at an adjustable speed and can be paused or moved. Each runtime has one
+ * for cluster time, which follows the machine's clock and schedules messages. Each run has another on top of
+ * it for its processes and timers, to which clock faults apply.
  */
 export class LabClock {
   readonly #clock: Pick<Clock, 'nowMs' | 'schedule'>;
   readonly #timers = new TimerQueue();
   #anchorLabMs: number;
   #anchorRealMs: number;
-  /** It never shows less than it has: where it is set back, it stands still until it has caught up with itself. */
+  /**
+   * The lowest time that the clock may return. After being set back, the clock stops until it has caught up.
+   */
   #shownMs: number;
   #pace = 1;
   #paused = false;
@@ -56,15 +60,18 @@ export class LabClock {
     return Math.max(this.#shownMs, this.#reckonedMs());
   }
 
-  /** When it will show `ms`, or has shown it, at its pace of now: by the clock that it goes by. */
+  /** Converts a time on this clock to the parent clock's time, at the current speed. */
   whenMs(ms: number): number {
     return this.#anchorRealMs + (ms - this.#anchorLabMs) / this.#pace;
   }
 
-  /** 1 is real time, 1/40 forty times slower. Throws `RangeError` unless it is above 0: what stands still is paused. */
+  /**
+   * Sets the speed: 1 is real time and 1/40 is forty times slower. Throws a `RangeError` unless it is above
+   * 0. Use `setPaused` to stop the clock.
+   */
   setPace(pace: number): void {
     if (!(pace > 0 && Number.isFinite(pace)))
-      throw new RangeError(`pace ${pace}: give a number above 0, or pause`);
+      throw new RangeError(`invalid speed ${pace}: use a number above 0, or pause`);
     this.#change(() => {
       this.#pace = pace;
     });
@@ -76,14 +83,17 @@ export class LabClock {
     });
   }
 
-  /** Sets it ahead by so much, or back, as a step of the system's clock would. */
+  /** Moves the clock forwards or backwards, like a step adjustment of a system clock. */
   move(byMs: number): void {
     this.#change(() => {
       this.#anchorLabMs += byMs;
     });
   }
 
-  /** Calls back once `afterMs` of lab time have passed, in the order of due times, ties in the order of the calls. */
+  /**
+   * Schedules a callback after `afterMs` on this clock. Callbacks run in order of due time, and ties in
+   * scheduling order.
+   */
   schedule(afterMs: number, callback: () => void): Cancel {
     if (this.#closed) return () => undefined;
     const cancel = this.#timers.add(this.nowMs() + Math.max(0, afterMs), callback);
@@ -91,19 +101,22 @@ export class LabClock {
     return cancel;
   }
 
-  /** Where a callback stands that has not run yet; null for one that has, or that was called off. */
+  /** Returns a pending callback's position in the timer queue, or null if it has run or was cancelled. */
   placeOf(cancel: Cancel | null): Place | null {
     return this.#timers.placeOf(cancel);
   }
 
-  /** As `schedule`, in the place where the callback stood when an image was taken. */
+  /** Schedules a callback at a queue position that was saved in a checkpoint. */
   resume(place: Place, callback: () => void): Cancel {
     const cancel = this.#timers.put(place, callback);
     this.#arm();
     return cancel;
   }
 
-  /** All but what it is to call back: each part of a run writes down its own. `below` is the clock that it goes by, where that is one of these. */
+  /**
+   * Returns the clock's state without its callbacks, which their owners save. Pass `parent` if the parent is
+   * also a `ClusterClock`.
+   */
   image(below: LabClock | null = null): ClockImage {
     const wakesAt = below?.placeOf(this.#armed?.cancel ?? null) ?? null;
     return {
@@ -116,7 +129,7 @@ export class LabClock {
     };
   }
 
-  /** Goes on from an image; before anything is scheduled. */
+  /** Restores the clock's state. Must be called before anything is scheduled. */
   restore({ labMs, realMs, shownMs, pace, paused, wakes }: ClockImage, below: LabClock | null = null): void {
     this.#anchorLabMs = labMs;
     this.#shownMs = shownMs;
@@ -127,7 +140,7 @@ export class LabClock {
       this.#armed = { dueMs: wakes.forMs, cancel: below.resume(wakes.at, () => this.#fire()) };
   }
 
-  /** Drops every timer; nothing calls back any more. */
+  /** Cancels all timers and ignores any scheduled later. */
   close(): void {
     this.#closed = true;
     this.#timers.clear();
@@ -156,7 +169,8 @@ export class LabClock {
   #arm(): void {
     const dueMs = this.#timers.firstDueMs;
     if (dueMs === undefined || this.#paused) return this.#disarm();
-    // A timer that is put off again and again, as an election's is by each heartbeat, costs the machine one timer, not one each time.
+    // Keep an earlier parent timer, so that a timer that is reset constantly, like an election timeout, does
+    // not create one each time.
     if (this.#armed !== null && this.#armed.dueMs <= dueMs) return;
     this.#disarm();
     const afterMs = dueMs <= this.#shownMs ? 0 : Math.max(0, dueMs - this.#reckonedMs()) / this.#pace;
@@ -167,13 +181,14 @@ export class LabClock {
     this.#armed = null;
     this.#running = true;
     try {
-      // Rounding may leave the clock a hair before the due time; what is due within it counts as due.
+      // Rounding may leave the clock just before a due time, so allow a small tolerance.
       const untilMs = this.nowMs() + roundingMs;
       while (!this.#paused) {
         const dueMs = this.#timers.firstDueMs;
         const callback = this.#timers.takeDue(untilMs);
         if (dueMs === undefined || callback === undefined) break;
-        // Nothing runs before its time: who asks the clock would otherwise wait again, and again, for that hair.
+        // Advance the clock to the due time. Otherwise a callback that checks the time would reschedule
+        // itself endlessly.
         if (dueMs > this.nowMs()) {
           this.#anchorLabMs = dueMs;
           this.#anchorRealMs = this.#clock.nowMs();

@@ -21,8 +21,8 @@ const pace = (lab: Lab, pace: number, paused = false): void => {
   for (const node of lab.nodes) node.host.setPace(pace, paused);
 };
 
-describe('the pace', () => {
-  it('adds nothing to a message at real time', () => {
+describe('cluster speed', () => {
+  it('adds no transit time at normal speed', () => {
     const lab = new Lab({ nodes: 2, transitMs: 2 }).start();
     lab.node(1).say(lab.node(2), 'a');
     const sentAtMs = lab.scheduler.nowMs;
@@ -32,7 +32,7 @@ describe('the pace', () => {
     expect(lab.node(2).traced('delivered')).toHaveLength(1);
   });
 
-  it('keeps a message on its way for the transit of slow motion, seen from its arrival to its delivery', () => {
+  it('delays a message in slow motion and traces both its arrival and its delivery', () => {
     const lab = new Lab({ nodes: 2 }).start();
     pace(lab, 1 / 40);
     lab.node(2).hear('n1', { type: 'say', text: 'a' });
@@ -47,7 +47,7 @@ describe('the pace', () => {
     expect((arrived?.dueAtMs ?? 0) - (arrived?.atMs ?? 0)).toBeCloseTo(slowMotionTransitMs * (39 / 40), 5);
   });
 
-  it('takes nothing from the delays of faults when it is faster than real time', () => {
+  it('does not subtract transit time from injected delays above normal speed', () => {
     const lab = new Lab({ nodes: 2 }).start();
     pace(lab, 2);
     setAll(lab, { kind: 'delay', from: 'n1', to: 'n2', ms: 20 });
@@ -58,7 +58,7 @@ describe('the pace', () => {
     expect(lab.node(2).texts()).toEqual(['a']);
   });
 
-  it('tells every Process of a change, since what it believed about time is void', () => {
+  it('sends clockJumped to every process when the speed changes', () => {
     const lab = new Lab({ nodes: 1 }).start();
     for (let i = 0; i < 2; i++) {
       pace(lab, 1 / 2);
@@ -68,8 +68,8 @@ describe('the pace', () => {
   });
 });
 
-describe('a pause', () => {
-  it('fires no timer and delivers no message, and a timer keeps the time it had left', () => {
+describe('pausing', () => {
+  it("holds timers and messages, and preserves a timer's remaining time", () => {
     const lab = new Lab({ nodes: 2 }).start();
     lab.node(1).do([{ type: 'setTimer', timer: 't', afterMs: 30 }]);
     lab.run(20);
@@ -86,7 +86,7 @@ describe('a pause', () => {
     expect(lab.node(1).seen('timeout')).toHaveLength(1);
   });
 
-  it('lets no Process take a step until it ends, and then tells it that the clock stood still', () => {
+  it('runs no process steps until resumed, then sends clockJumped', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const steps = lab.node(1).steps.length;
     pace(lab, 1, true);
@@ -103,7 +103,7 @@ describe('a pause', () => {
     ).toEqual(['clockJumped', 'clockJumped']);
   });
 
-  it('delivers what it held in the order in which it came', () => {
+  it('delivers held messages in arrival order on resume', () => {
     const lab = new Lab({ nodes: 2 }).start();
     pace(lab, 1, true);
     for (const text of ['a', 'b', 'c']) lab.node(1).hear('n2', { type: 'say', text });
@@ -114,8 +114,8 @@ describe('a pause', () => {
   });
 });
 
-describe('an inbox', () => {
-  it('holds half of its bound from one peer; what comes beyond is lost, and there is room again after it', () => {
+describe('the inbox', () => {
+  it('limits one peer to half its capacity and accepts messages again once drained', () => {
     const lab = new Lab({ nodes: 2 }).start();
     const text = 'x'.repeat(200 * 1024);
     const half = Math.floor(inboxBytesMax / 2 / messageFrame({ type: 'say', text }).length);
@@ -139,7 +139,7 @@ describe('an inbox', () => {
 });
 
 describe("local users' requests", () => {
-  it('wait while the lab is paused, and are handed on in their order', () => {
+  it('wait while paused and are dispatched in order on resume', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const node = lab.node(1);
     pace(lab, 1, true);
@@ -152,7 +152,7 @@ describe("local users' requests", () => {
     expect(node.seen('propose', 'client').map(({ operation }) => operation[0])).toEqual([1, 2]);
   });
 
-  it('made before the disk was open wait, too, when the lab is paused by then', () => {
+  it('also wait for the resume if made before the disk was open', () => {
     const lab = new Lab({ nodes: 1 });
     const node = lab.node(1);
     node.boot();
@@ -167,8 +167,8 @@ describe("local users' requests", () => {
   });
 });
 
-describe('a machine that slept', () => {
-  it('tells the Process before anything else reaches it, a timer or a message', () => {
+describe('sleep detection', () => {
+  it('sends clockJumped before any timer or message', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const node = lab.node(1);
     node.do([{ type: 'setTimer', timer: 't', afterMs: 20 }]);
@@ -181,7 +181,7 @@ describe('a machine that slept', () => {
     expect(jump?.byMs).toBeGreaterThan(sleptMs);
   });
 
-  it('tells it as well where its clock stood still meanwhile: a leader must not believe in its lease', () => {
+  it('detects sleep during which the monotonic clock stopped', () => {
     const lab = new Lab({ nodes: 2 }).start();
     lab.node(1).do([{ type: 'persist', write: 1, ops: [] }]);
     const steps = lab.node(1).steps.length;
@@ -192,12 +192,12 @@ describe('a machine that slept', () => {
       .node(1)
       .steps.slice(steps)
       .map(({ event }) => event.type);
-    // Once, to server and client.
+    // One clockJumped each for the server and the client.
     expect(events).toEqual(['clockJumped', 'clockJumped', 'deliver', 'persisted']);
     expect(lab.node(1).seen('clockJumped')[0]?.byMs).toBeGreaterThanOrEqual(400);
   });
 
-  it('hands a Process its start first when it slept while the disk was being opened', () => {
+  it('still dispatches start first if the machine slept while the disk was opening', () => {
     const lab = new Lab({ nodes: 1 });
     const node = lab.node(1);
     node.boot();
@@ -209,10 +209,10 @@ describe('a machine that slept', () => {
   });
 
   it.each([
-    ['a second of the lab’s time', 1, sleptMs, 'sleep'],
-    ['a second of it in slow motion', 1 / 2, 2 * sleptMs, 'sleep'],
-    ['what browsers round, where the clock stood still', 1, 250, 'standStill'],
-  ] as const)('is one that was away for more than %s', (_what, atPace, ms, how) => {
+    ['one second of cluster time', 1, sleptMs, 'sleep'],
+    ['one second of cluster time in slow motion', 1 / 2, 2 * sleptMs, 'sleep'],
+    ['the rounding tolerance, if the monotonic clock stopped', 1, 250, 'standStill'],
+  ] as const)('reports sleep only for a gap longer than %s', (_what, atPace, ms, how) => {
     const lab = new Lab({ nodes: 1 }).start();
     const node = lab.node(1);
     pace(lab, atPace);
@@ -226,7 +226,7 @@ describe('a machine that slept', () => {
     expect([jumpsAfter(ms), jumpsAfter(ms + 1)]).toEqual([[], [(ms + 1) * atPace]]);
   });
 
-  it('says nothing of a short hiccup', () => {
+  it('ignores a short stall', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.sleep(sleptMs - 300);
     lab.run(300);
@@ -236,8 +236,8 @@ describe('a machine that slept', () => {
   });
 });
 
-describe('a cut', () => {
-  it('in one direction stops what goes there and lets the other through, and the link stays up', () => {
+describe('a cut link', () => {
+  it('blocks one direction only and leaves the link up', () => {
     const lab = new Lab({ nodes: 2 }).start();
     setAll(lab, { kind: 'cut', from: 'n1', to: 'n2' });
     lab.node(1).say(lab.node(2), 'stopped');
@@ -250,10 +250,10 @@ describe('a cut', () => {
     expect(lab.node(1).traced('lost')).toMatchObject([{ reason: 'cut', to: 'n2' }]);
   });
 
-  it('is told once, link by link, and so is its end', () => {
+  it('is traced once when it starts and once when it ends', () => {
     const lab = new Lab({ nodes: 3 }).start();
     const [node] = lab.nodes;
-    if (node === undefined) throw new Error('there are three');
+    if (node === undefined) throw new Error('the harness has three nodes');
     const told = (): unknown => node.traced('cuts').map(({ links }) => links.map((link) => link.join('>')));
     setFaults(node, { kind: 'drop', from: 'n1', to: 'n2' });
     lab.run(20);
@@ -265,7 +265,7 @@ describe('a cut', () => {
     expect(told()).toEqual([['n1>n2', 'n3>n2'], []]);
   });
 
-  it('in both directions is a lost link to the Process, and its end brings the link back', () => {
+  it('appears as peerDown if both directions are cut, and as peerUp when healed', () => {
     const lab = new Lab({ nodes: 2 }).start();
     setAll(lab, { kind: 'cut', from: 'n1', to: 'n2' }, { kind: 'cut', from: 'n2', to: 'n1' });
     expect(lab.node(1).seen('peerDown')).toMatchObject([{ peer: 'n2' }]);
@@ -280,7 +280,7 @@ describe('a cut', () => {
     ).toEqual(['n2', 'n2']);
   });
 
-  it('hides a link that comes up meanwhile until it ends', () => {
+  it('defers peerUp for a link that comes up during the cut', () => {
     const lab = new Lab({ nodes: 2 }).start();
     const node = lab.node(1);
     node.host.peerDown('n2');
@@ -291,7 +291,7 @@ describe('a cut', () => {
     expect(node.seen('peerUp')).toHaveLength(2);
   });
 
-  it('takes what waits in the inbox, even when it ends before that would have been delivered', () => {
+  it('drops messages waiting in the inbox, even if healed before they are due', () => {
     const lab = new Lab({ nodes: 2 }).start();
     pace(lab, 1, true);
     lab.node(1).hear('n2', { type: 'say', text: 'under way' });
@@ -306,7 +306,7 @@ describe('a cut', () => {
   });
 });
 
-it('what waits when a run is stopped is delivered to nobody', () => {
+it('stopping a run discards the messages in its inbox', () => {
   const lab = new Lab({ nodes: 1 }).start();
   pace(lab, 1, true);
   lab.node(1).hear('n2', { type: 'say', text: 'late' });
@@ -316,13 +316,13 @@ it('what waits when a run is stopped is delivered to nobody', () => {
   expect(lab.node(1).traced('delivered')).toEqual([]);
 });
 
-describe('a fault of the lab', () => {
+describe('injected link faults', () => {
   const send = (lab: Lab, count: number): void => {
     for (let i = 0; i < count; i++) lab.node(1).say(lab.node(2), `${i}`);
     lab.run(100);
   };
 
-  it('drops about as many messages as its rate says, the same ones for the same seed', () => {
+  it('drop messages at about the configured rate, deterministically for a seed', () => {
     const received = (): string[] => {
       const lab = new Lab({ nodes: 2 }).start();
       setAll(lab, { kind: 'drop', from: 'n1', to: '*', rate: 0.3 });
@@ -336,7 +336,7 @@ describe('a fault of the lab', () => {
     expect(received()).toEqual(texts);
   });
 
-  it('duplicates, and both copies are of one message', () => {
+  it('duplicate a message under the same message id', () => {
     const lab = new Lab({ nodes: 2 }).start();
     setAll(lab, { kind: 'duplicate', from: 'n1', to: 'n2' });
     send(lab, 1);
@@ -352,7 +352,7 @@ describe('a fault of the lab', () => {
     expect(lab.node(1).traced('touched')).toMatchObject([{ by: 'duplicate', fault: 'f1' }]);
   });
 
-  it('delays without changing the order of a peer, at any rate', () => {
+  it('delay messages without reordering those of one peer', () => {
     const lab = new Lab({ nodes: 2 }).start();
     setAll(lab, { kind: 'delay', from: 'n1', to: 'n2', ms: 40, rate: 0.5 });
     const sentAtMs = lab.scheduler.nowMs;
@@ -363,7 +363,7 @@ describe('a fault of the lab', () => {
     expect(Object.keys(counts(lab.node(2)) as object)).toEqual(['f1']);
   });
 
-  it('ends with its removal, and touches no other link', () => {
+  it('affect only their own link and end when removed', () => {
     const lab = new Lab({ nodes: 3 }).start();
     setAll(lab, { kind: 'drop', from: 'n1', to: 'n2' });
     lab.node(1).say(lab.node(2), 'lost');
@@ -377,8 +377,8 @@ describe('a fault of the lab', () => {
   });
 });
 
-describe('a cluster of Raft', () => {
-  it('keeps its leader through changes of pace and a pause', () => {
+describe('a Raft cluster', () => {
+  it('keeps its leader through speed changes and a pause', () => {
     const protocol = findProtocol('raft');
     if (protocol === null) throw new Error('raft is not in the registry');
     const lab = new Lab({ nodes: 3 });
@@ -404,10 +404,10 @@ describe('a cluster of Raft', () => {
   });
 });
 
-describe('a node’s own clock', () => {
+describe('clock faults', () => {
   const timed = (lab: Lab): number => lab.node(1).seen('timeout')[0]?.now ?? Number.NaN;
 
-  it('goes at the rate of the fault, and no Process is told', () => {
+  it("change the clock's rate without notifying the process", () => {
     const lab = new Lab({ nodes: 2 }).start();
     setAll(lab, { kind: 'clock', node: 'n1', rate: 2 });
     for (const node of lab.nodes) node.do([{ type: 'setTimer', timer: 't', afterMs: 100 }]);
@@ -458,11 +458,11 @@ describe('a node’s own clock', () => {
     expect(resumesSeen(false)).toEqual([1, 1, 1]);
   });
 
-  it('is moved once by each fault, and not back when that is ended; set back it stands still', () => {
+  it('move the clock once per fault and do not undo the move when removed', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([{ type: 'setTimer', timer: 't', afterMs: 100 }]);
     const setAtMs = lab.scheduler.nowMs;
-    // What was done to an earlier life is not done again.
+    // Faults in an incarnation's first list predate it and do not move the clock.
     setFaults(
       lab.node(1),
       { kind: 'delay', from: '*', to: '*' },
@@ -475,11 +475,11 @@ describe('a node’s own clock', () => {
     lab.run(290);
     expect(timed(lab)).toBeNaN();
     lab.run(15);
-    // By its own clock the timer fired in time.
+    // By the node's own clock, the timer fired on time.
     expect(timed(lab) - setAtMs).toBeCloseTo(100, 5);
   });
 
-  it('leaves messages alone: they are under way in the lab’s time', () => {
+  it('do not affect message delays, which use cluster time', () => {
     const lab = new Lab({ nodes: 2 }).start();
     setAll(lab);
     setAll(

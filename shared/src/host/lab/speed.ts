@@ -4,7 +4,9 @@ import type { RunSpec } from '../run-spec.js';
 
 type ClockedRun = { readonly spec: RunSpec; instance(name: string): Instance | undefined };
 
-/** Returns what the safety of a run assumes of clocks; null if it assumes nothing. */
+/**
+ * Returns the bound on clock drift that a run's safety assumes, or null if it makes no timing assumptions.
+ */
 export function clockBoundOf({ protocol, options }: RunSpec): ClockBound | null {
   return protocol.bears.clocks?.(options) ?? null;
 }

@@ -12,7 +12,7 @@ function paused(): Lab {
   return lab;
 }
 
-/** The ids of the messages that wait at the second node, in the order in which they came. */
+/** Returns the ids of the messages waiting at the second node, in arrival order. */
 function waiting(lab: Lab): string[] {
   lab.run(20);
   return lab
@@ -21,8 +21,8 @@ function waiting(lab: Lab): string[] {
     .map(({ message }) => message);
 }
 
-describe('a step of a paused lab', () => {
-  it('delivers the one message that was chosen, and nothing else happens', () => {
+describe('stepping a paused cluster', () => {
+  it('delivers only the chosen message', () => {
     const lab = paused();
     lab.node(2).hear('n1', { type: 'say', text: 'a' });
     lab.node(2).hear('n3', { type: 'say', text: 'b' });
@@ -32,7 +32,7 @@ describe('a step of a paused lab', () => {
     expect(lab.node(2).texts()).toEqual(['b']);
   });
 
-  it('loses the one message that was chosen, and says so', () => {
+  it('drops only the chosen message and traces the loss', () => {
     const lab = paused();
     lab.node(2).hear('n1', { type: 'say', text: 'a' });
     lab.node(2).hear('n3', { type: 'say', text: 'b' });
@@ -44,7 +44,7 @@ describe('a step of a paused lab', () => {
     expect(lab.node(2).traced('lost')).toMatchObject([{ message, from: 'n1', reason: 'drop' }]);
   });
 
-  it('never lets a message overtake another of its sender', () => {
+  it('never lets a message overtake an earlier one from the same sender', () => {
     const lab = paused();
     lab.node(2).hear('n1', { type: 'say', text: 'a' });
     lab.node(2).hear('n1', { type: 'say', text: 'b' });
@@ -57,7 +57,7 @@ describe('a step of a paused lab', () => {
     expect(lab.node(2).texts()).toEqual(['a', 'b']);
   });
 
-  it('fires the timer that was chosen, and only once', () => {
+  it('fires the chosen timer exactly once', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([
       { type: 'setTimer', timer: 's', afterMs: 10 },
@@ -70,7 +70,7 @@ describe('a step of a paused lab', () => {
     expect(lab.node(1).seen('timeout')).toMatchObject([{ timer: 't' }]);
   });
 
-  it('is refused while the lab runs, and for a run that there is not', () => {
+  it('rejects a step while running or for an unknown run', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([{ type: 'setTimer', timer: 't', afterMs: 5_000 }]);
     expect(lab.node(1).host.step(labRun, fire('t'))).toBe('not-paused');
@@ -79,7 +79,7 @@ describe('a step of a paused lab', () => {
     expect(lab.node(1).seen('timeout')).toEqual([]);
   });
 
-  it('loses nothing: what was not stepped comes when the lab goes on, in its order', () => {
+  it('delivers the remaining messages in order on resume', () => {
     const lab = paused();
     for (const text of ['a', 'b', 'c']) lab.node(2).hear('n1', { type: 'say', text });
     const [first] = waiting(lab);
@@ -90,7 +90,7 @@ describe('a step of a paused lab', () => {
   });
 });
 
-describe('a pause at a milestone', () => {
+describe('pausing at a milestone', () => {
   const observation = (change: Partial<Observation>): Observation => ({
     role: 'toy',
     leader: null,
@@ -107,13 +107,13 @@ describe('a pause at a milestone', () => {
   const watching = (milestone: Milestone, now: Observation, kind: ProtocolKind = 'log') =>
     new MilestoneWatch({ milestone, committed: 0 }, 'a', now, { kind });
 
-  it('comes when a node knows what is chosen, not with what it knew before', () => {
+  it('reaches commit when a node newly learns the chosen value', () => {
     const watch = watching('commit', observation({}), 'decision');
     expect(watch.isReached(observation({ reign: 2, votes: { a: 'yes' } }))).toBe(false);
     expect(watch.isReached(observation({ commitIndex: 4 }))).toBe(true);
   });
 
-  it('comes with each vote, the refused ones too, not with those that were given before', () => {
+  it('reaches vote on each new vote, granted or refused', () => {
     const now = observation({ votes: { a: 'yes' } });
     const watch = watching('vote', now);
     expect(watch.isReached(now)).toBe(false);
@@ -122,7 +122,7 @@ describe('a pause at a milestone', () => {
     expect(watch.isReached(observation({ reign: 2, votes: { a: 'yes' } }))).toBe(true);
   });
 
-  it('comes with the last vote that it takes, which nobody sees: the node leads, or what it proposed is decided', () => {
+  it('reaches vote on the deciding vote, when the node leads or its proposal is chosen', () => {
     const asking = observation({ votes: { a: 'yes' } });
     for (const after of [observation({ leader: 'a' }), observation({ commitIndex: 4 })]) {
       const watch = watching('vote', asking);
@@ -131,7 +131,7 @@ describe('a pause at a milestone', () => {
     }
   });
 
-  it('comes when a node asks to lead, not when it only asks whether it would get votes', () => {
+  it('detects a new candidacy but not a pre-vote', () => {
     const watch = watching('stand', observation({ votes: { b: 'yes' } }));
     expect(watch.isReached(observation({ reign: 2, role: 'pre-candidate', votes: {} }))).toBe(false);
     expect(watch.isReached(observation({ reign: 2, role: 'candidate', votes: {} }))).toBe(true);
@@ -139,14 +139,14 @@ describe('a pause at a milestone', () => {
     expect(watch.isReached(observation({ reign: 3, role: 'candidate', votes: {} }))).toBe(true);
   });
 
-  it('comes when this node leads a new reign, which has begun', () => {
+  it('reaches lead once this node has established a new epoch', () => {
     const watch = watching('lead', observation({ leader: 'b' }));
     expect(watch.isReached(observation({ leader: 'a', reign: 2, votesNeeded: 3 }))).toBe(false);
     expect(watch.isReached(observation({ leader: 'a', reign: 2 }))).toBe(true);
     expect(watch.isReached(observation({ leader: 'a', reign: 2, commitIndex: 9 }))).toBe(false);
   });
 
-  it('does not come where a vote is merely told in another order, or a round ends without a decision', () => {
+  it('does not reach vote when votes are reordered or a round ends undecided', () => {
     const asking = observation({ votes: { a: 'yes', b: 'no' } });
     const watch = watching('vote', asking);
     expect(watch.isReached(observation({ votes: { b: 'no', a: 'yes' }, leader: 'a' }))).toBe(false);
@@ -154,10 +154,10 @@ describe('a pause at a milestone', () => {
     expect(watching('vote', asking).isReached(observation({ votes: { a: 'yes', b: 'yes' } }))).toBe(true);
   });
 
-  // No toy leads, and none has words.
+  // The toy protocol has no leaders or user commands, so treat it as a single-decree protocol.
   const choosing = { protocol: { ...toyProtocol, kind: 'decision' } } as const;
 
-  it('stops the node in the very step of its server', () => {
+  it('pauses the node in the step that reaches the milestone', () => {
     const lab = new Lab({ nodes: 1 }).start(choosing);
     const { host } = lab.node(1);
     host.pauseAt(labRun, { milestone: 'commit', committed: 0 }, () => undefined);
@@ -165,7 +165,7 @@ describe('a pause at a milestone', () => {
     expect(host.paused).toBe(true);
   });
 
-  it('stops the node where it happened, at once and once', () => {
+  it('pauses only the node that reached the milestone, and only once', () => {
     const lab = new Lab({ nodes: 2 }).start(choosing);
     const [one, other] = lab.nodes.map(({ host }) => host);
     let reached = 0;
@@ -185,7 +185,7 @@ describe('a pause at a milestone', () => {
     expect(reached).toBe(1);
   });
 
-  it('can be called off', () => {
+  it('can be cancelled', () => {
     const lab = new Lab({ nodes: 1 }).start(choosing);
     const { host } = lab.node(1);
     host.pauseAt(labRun, { milestone: 'commit', committed: 0 }, () => undefined);

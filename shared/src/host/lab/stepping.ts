@@ -10,28 +10,32 @@ import type {
 import { writtenIn } from '../../store/index.js';
 import type { MessageId } from '../../trace/index.js';
 
-/** One thing that can happen in a lab that is paused: a message that waits here is delivered, or lost, or a timer fires. */
+/** A single step in a paused cluster: deliver or drop a waiting message, or fire a timer. */
 export type LabStep =
   | { readonly kind: 'deliver' | 'lose'; readonly message: MessageId }
   | { readonly kind: 'fire'; readonly instance: InstanceName; readonly timer: string };
 
 /**
- * Why a step was not taken: the lab is not paused, no such message or timer waits here, or another message of the same
- * sender comes first.
+ * The reason why a step failed: the cluster is not paused, no such message or timer is waiting, or an earlier
+ * message from the same sender must be handled first.
  */
 export type StepError = 'not-paused' | 'nothing-waits' | 'not-first';
 
 export const milestones = ['stand', 'vote', 'lead', 'commit'] as const;
 /**
- * What a lab can run on to: the next server that asks to lead, the next vote that one gets, the next one that leads, the next word that is
- * decided; where one value alone is chosen, the next server that knows it. Raft's pre-votes are none of these.
+ * An event at which a running cluster can pause: the next candidacy (`stand`), vote, new leader or committed
+ * command. In single-decree protocols, `commit` is the next server to learn the chosen value. Raft's
+ * pre-votes do not count.
  */
 export type Milestone = (typeof milestones)[number];
 
-/** `committed`: up to there some node had decided before. Who commits that, too, as a new leader does, has decided nothing new. */
+/**
+ * The milestone at which to pause. `committed` is the highest index already committed on any node, so that
+ * committing it again, as a new leader does, is ignored.
+ */
 export type Until = { readonly milestone: Milestone; readonly committed: Index };
 
-/** Tells when a server has come to a milestone, by what it shows of itself. */
+/** Detects from a server's observations when it reaches a milestone. */
 export class MilestoneWatch {
   readonly #milestone: Milestone;
   readonly #self: NodeId;
@@ -58,7 +62,7 @@ export class MilestoneWatch {
     this.#leads = this.#leadsIn(now);
   }
 
-  /** Looks after a step, which had these effects; true once it is there. */
+  /** Called after each step with its effects. Returns true if the step reached the milestone. */
   isReached(now: Observation, effects: readonly Effect<unknown>[] = []): boolean {
     switch (this.#milestone) {
       case 'commit':
@@ -86,7 +90,7 @@ export class MilestoneWatch {
   #hasNewVote(now: Observation): boolean {
     const votes = votesText(now);
     const isNew = votes !== this.#votes && votes !== '';
-    // Who has the last vote that it needs shows none any more: it leads, or what it proposed is decided.
+    // The deciding vote is never observed: by then the node leads, or its proposal is chosen.
     const isDecided = now.leader === null && now.commitIndex > this.#commitIndex;
     const isLast = this.#votes !== '' && votes === '' && (now.leader === this.#self || isDecided);
     this.#votes = votes;
@@ -95,7 +99,9 @@ export class MilestoneWatch {
   }
 }
 
-/** What opens a reign or a session is committed, too, and nobody has said it. */
+/**
+ * Returns whether the effect commits a user's command. Entries that open an epoch or a session do not count.
+ */
 function commitsWord(effect: Effect<unknown>, after: Index): boolean {
   if (effect.type !== 'commit' || effect.isTentative === true) return false;
   return effect.entries.some(
@@ -103,7 +109,7 @@ function commitsWord(effect: Effect<unknown>, after: Index): boolean {
   );
 }
 
-/** The reign that this node asks for. Who only asks whether it would get votes has not stood up. */
+/** Returns the epoch in which the node is a candidate, or null. A pre-candidate does not count. */
 function standsIn({ votes, role, reign }: Observation): Reign | null {
   return votes === undefined || role === 'pre-candidate' ? null : reign;
 }

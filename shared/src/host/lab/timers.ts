@@ -2,10 +2,10 @@ import type { Place } from '../../core/index.js';
 import type { RunningTimer } from '../../trace/index.js';
 import type { Cancel, LabClock } from './lab-clock.js';
 
-/** Each timer that runs: since when, and where it stands. */
+/** Each running timer with the time at which it was set and its position in the timer queue. */
 export type TimersImage = readonly (readonly [timer: string, setAtMs: number, at: Place])[];
 
-/** An instance's timers by name, in lab time. Each fires once; set again, it runs anew. */
+/** The named one-shot timers of an instance. Setting a running timer restarts it. */
 export class Timers {
   readonly #clock: LabClock;
   readonly #onFire: (timer: string) => void;
@@ -16,7 +16,10 @@ export class Timers {
     this.#onFire = onFire;
   }
 
-  /** Those that run, as the trace tells them: in true lab time, whatever this clock shows. */
+  /**
+   * Returns the running timers for the trace, with their times converted from the local clock to cluster
+   * time.
+   */
   running(): { readonly [timer: string]: RunningTimer } {
     const timers: { [timer: string]: RunningTimer } = {};
     for (const [name, { setAtMs, dueAtMs }] of this.#running)
@@ -55,7 +58,7 @@ export class Timers {
     this.#running.clear();
   }
 
-  /** Fires a running timer now, before it is due. Answers false when there is none of that name. */
+  /** Fires a running timer early. Returns false if no timer has that name. */
   fireNow(timer: string): boolean {
     const running = this.#running.get(timer);
     if (running === undefined) return false;

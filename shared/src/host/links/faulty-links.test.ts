@@ -3,7 +3,7 @@ import { seedRandom } from '../../core/index.js';
 import { type FaultInput, parseFault } from '../../faults/index.js';
 import { FaultyLinks } from './faulty-links.js';
 
-/** The links of node `a` under these faults, which are named f1, f2 and so on. */
+/** Creates the links of node `a` with the given faults, named f1, f2 and so on. */
 function linksWith(...faults: readonly FaultInput[]): FaultyLinks {
   const links = new FaultyLinks('a', seedRandom(1));
   links.replace(faults.map((fault, i) => ({ id: `f${i + 1}`, fault: parseFault(fault) })));
@@ -12,8 +12,8 @@ function linksWith(...faults: readonly FaultInput[]): FaultyLinks {
 const there = { from: 'a', to: 'b' } as const;
 const back = { from: 'b', to: 'a' } as const;
 
-describe('a message that leaves', () => {
-  it('is copied by one fault and lost to the next, and each that touched it is told', () => {
+describe('faults on outgoing messages', () => {
+  it('applies faults in order and reports each one that affected the message', () => {
     const links = linksWith({ kind: 'delay', ms: 9, ...there }, { kind: 'duplicate', ...there });
     expect(links.depart('b')).toEqual({
       copies: 2,
@@ -34,7 +34,7 @@ describe('a message that leaves', () => {
     expect(lossy.counts()).toEqual({ f1: 1, f2: 1 });
   });
 
-  it('is touched as often as the rate of a fault says', () => {
+  it('affects messages at about the configured rate', () => {
     const links = linksWith(
       { kind: 'drop', rate: 0.5, ...there },
       { kind: 'delay', ms: 1, rate: 0.5, ...back },
@@ -45,8 +45,8 @@ describe('a message that leaves', () => {
   });
 });
 
-describe('a message that comes in', () => {
-  it('waits as long as all delays of its link say, and no other fault holds it back', () => {
+describe('faults on incoming messages', () => {
+  it("adds up the link's delays and ignores other kinds of fault", () => {
     const links = linksWith(
       { kind: 'delay', ms: 20, ...back },
       { kind: 'drop', ...back },
@@ -62,7 +62,7 @@ describe('a message that comes in', () => {
     expect(links.counts()).toEqual({ f1: 1, f3: 2 });
   });
 
-  it('is stopped by a cut of its own direction', () => {
+  it('blocks a message only if its own direction is cut', () => {
     const links = linksWith({ kind: 'cut', ...back });
     expect([links.cutOnArrival('b'), links.cutOnArrival('c')]).toEqual([{ by: 'cut', fault: 'f1' }, null]);
     expect([links.isCut('b', 'a'), links.isCut('a', 'b'), links.separates('b')]).toEqual([

@@ -2,7 +2,10 @@ import { type NodeId, nextChance, type RandomState } from '../../core/index.js';
 import { type FaultEntry, type FaultsImage, FaultTable, type LinkFault } from '../../faults/index.js';
 import type { TouchedBy } from '../../trace/index.js';
 
-/** What the lab's faults do to one message as it leaves: how many copies go out, and which faults touched it. */
+/**
+ * The effect of injected faults on an outgoing message: how many copies are sent, and which faults affected
+ * it.
+ */
 export type Departure = {
   readonly copies: number;
   readonly touched: readonly Touch[];
@@ -10,7 +13,10 @@ export type Departure = {
 };
 export type Touch = { readonly by: TouchedBy; readonly fault: string };
 
-/** The lab's faults as one node meets them: losses and copies when a message leaves, delay and cuts when it comes in. */
+/**
+ * Applies injected network faults at one node: drops and duplicates on sending, delays on receiving, and cuts
+ * on both.
+ */
 export class FaultyLinks {
   readonly #self: NodeId;
   readonly #random: RandomState;
@@ -37,7 +43,7 @@ export class FaultyLinks {
     return this.#table.counts();
   }
 
-  /** Neither direction gets through: to the Process the link is down, as a real loss would have it. */
+  /** Returns whether both directions are cut. The `Process` then sees the link as down. */
   separates(peer: NodeId): boolean {
     return this.isCut(this.#self, peer) && this.isCut(peer, this.#self);
   }
@@ -60,7 +66,7 @@ export class FaultyLinks {
     return { copies, touched, lostTo: null };
   }
 
-  /** How long, in lab ms, delay faults hold back a message that came in from `from`. */
+  /** Returns how long delay faults hold back a message from `from`, in cluster ms. */
   delay(from: NodeId): { readonly delayMs: number; readonly touched: readonly Touch[] } {
     const touched: Touch[] = [];
     let delayMs = 0;
@@ -73,7 +79,7 @@ export class FaultyLinks {
     return { delayMs, touched };
   }
 
-  /** The cut that stops a message on its way in, if there is one; it counts as touched. */
+  /** Returns the cut that blocks an incoming message, if any, and counts the hit. */
   cutOnArrival(from: NodeId): Touch | null {
     const entry = this.#table.find('cut', from, this.#self);
     if (entry === undefined) return null;

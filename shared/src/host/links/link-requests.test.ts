@@ -11,7 +11,7 @@ function setUp(): { requests: LinkRequests; answers: string[]; ask: (peer: strin
   return { requests, answers, ask };
 }
 
-test('all who wait for a link are answered once, and nobody who waits for another', () => {
+test("settles each request for a peer once and leaves other peers' requests pending", () => {
   const { requests, answers, ask } = setUp();
   ask('p', 'server');
   ask('p', 'client');
@@ -23,7 +23,7 @@ test('all who wait for a link are answered once, and nobody who waits for anothe
   expect(answers.at(-1)).toBe('server false');
 });
 
-test('who asks again, or takes its wish back, is not answered to what it asked before', () => {
+test('does not answer a request that was replaced or withdrawn', () => {
   const { requests, answers, ask } = setUp();
   for (const who of ['server first', 'server again', 'client', 'detector']) ask('p', who);
   requests.drop('p', 'client');
@@ -32,7 +32,7 @@ test('who asks again, or takes its wish back, is not answered to what it asked b
   expect(answers).toEqual(['server again true', 'detector true']);
 });
 
-test('nobody is answered any more once all are let go', () => {
+test('answers no request after clear', () => {
   const { requests, answers, ask } = setUp();
   ask('p', 'server');
   requests.clear();

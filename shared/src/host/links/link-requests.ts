@@ -2,11 +2,14 @@ import type { NodeId } from '../../core/index.js';
 
 type Done = (up: boolean) => void;
 
-/** Those who wait to hear of a link, for whoever implements `Network`: by peer, one an owner. */
+/**
+ * Holds the callbacks of pending `Network.connect` calls, one per peer and owner. A helper for `Network`
+ * implementations.
+ */
 export class LinkRequests {
   readonly #waiting = new Map<NodeId, Map<string, Done>>();
 
-  /** A later request of the same owner takes the place of an earlier one, which is never answered. */
+  /** Adds a request. It replaces an earlier one by the same owner, whose callback is never called. */
   add(peer: NodeId, owner: string, done: Done): void {
     const waiting = this.#waiting.get(peer);
     if (waiting === undefined) this.#waiting.set(peer, new Map([[owner, done]]));
@@ -19,7 +22,7 @@ export class LinkRequests {
     if (waiting?.size === 0) this.#waiting.delete(peer);
   }
 
-  /** Answers all who wait for a link to this peer. */
+  /** Completes all pending requests for a link to this peer. */
   settle(peer: NodeId, up: boolean): void {
     const waiting = this.#waiting.get(peer);
     if (waiting === undefined) return;

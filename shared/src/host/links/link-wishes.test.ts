@@ -11,8 +11,8 @@ const disconnect = (peer: NodeId): ToyEffect => ({ type: 'disconnect', peer });
 const failed = (node: LabNode, instance = 'server'): NodeId[] =>
   node.seen('connectFailed', instance).map(({ peer }) => peer);
 
-describe('a link that an instance asks for', () => {
-  it('and that does not come up is a connectFailed for that instance alone, later', () => {
+describe('connection requests', () => {
+  it('sends connectFailed asynchronously, and only to the requesting instance', () => {
     const lab = new Lab({ nodes: 2 }).start();
     lab.node(2).crash();
     lab.node(1).do([connect('n2')]);
@@ -22,14 +22,14 @@ describe('a link that an instance asks for', () => {
     expect(failed(lab.node(1), 'client')).toEqual([]);
   });
 
-  it('and that comes up, or is up already, fails nothing', () => {
+  it('reports no failure if the link comes up or is already up', () => {
     const lab = new Lab({ nodes: 2 }).start();
     lab.node(1).do([connect('n2')]);
     lab.run(10);
     expect(failed(lab.node(1))).toEqual([]);
   });
 
-  it('fails where a fault of the lab has cut it both ways, though it is up', () => {
+  it('reports a failure if both directions of a live link are cut', () => {
     const lab = new Lab({ nodes: 2 }).start();
     const cut = (from: string, to: string) => ({ id: from, fault: parseFault({ kind: 'cut', from, to }) });
     lab.node(1).host.setFaults(labRun, [cut('n1', 'n2')]);
@@ -42,14 +42,14 @@ describe('a link that an instance asks for', () => {
     expect(failed(lab.node(1))).toEqual(['n2']);
   });
 
-  it('and gives up before the answer fails no more', () => {
+  it('reports no failure for a request that was withdrawn', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([connect('p'), disconnect('p')]);
     lab.run(10);
     expect(failed(lab.node(1))).toEqual([]);
   });
 
-  it('once more fails once for each time that it asked and was told', () => {
+  it('reports one failure for repeated pending requests, and another for a later request', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([connect('p'), connect('p')]);
     lab.run(10);
@@ -58,7 +58,7 @@ describe('a link that an instance asks for', () => {
     expect(failed(lab.node(1))).toEqual(['p', 'p']);
   });
 
-  it('is asked for in its own name, so that another may let go of the same link', () => {
+  it('tracks requests per instance, so that one can release a link that another still needs', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const node = lab.node(1);
     node.do([connect('p')]);
@@ -71,8 +71,8 @@ describe('a link that an instance asks for', () => {
   it.each([
     ['a stop', (node: LabNode) => node.host.stopRun(labRun)],
     ['a crash', (node: LabNode) => node.crash()],
-    ['a rule that breaks', (node: LabNode) => node.hear('n2', { type: 'break', rule: 'x' })],
-  ])('is let go by %s, with all others of that run', (_what, end) => {
+    ['a failed assertion', (node: LabNode) => node.hear('n2', { type: 'break', rule: 'x' })],
+  ])("releases all of a run's links on %s", (_what, end) => {
     const lab = new Lab({ nodes: 1 }).start();
     const node = lab.node(1);
     lab.startRun(node, { run: 'run2' });
@@ -87,7 +87,7 @@ describe('a link that an instance asks for', () => {
     expect(failed(node)).toEqual(node.isUp ? ['p'] : []);
   });
 
-  it('is one of a bounded number', () => {
+  it('fails the node if an instance requests too many links', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do(Array.from({ length: linksWantedMax + 1 }, (_, i) => connect(`p${i}`)));
     expect(lab.node(1).failures).toEqual([expect.stringContaining('few links')]);
@@ -95,8 +95,8 @@ describe('a link that an instance asks for', () => {
   });
 });
 
-describe("the simulator's links", () => {
-  /** A virtual node whose server asks for a link to `p` when it starts, and all that it is told of links. */
+describe('links in the simulator', () => {
+  /** Creates a virtual node whose server requests a link to `p` on start, and records its link events. */
   function virtualNode(): { scheduler: Scheduler; node: VirtualNode; told: string[] } {
     const scheduler = new Scheduler();
     const told: string[] = [];
@@ -125,13 +125,13 @@ describe("the simulator's links", () => {
     while (scheduler.runNext(untilMs));
   };
 
-  it('fail after a while when nobody is there', () => {
+  it('reports connectFailed after a timeout if the peer is absent', () => {
     const { scheduler, told } = virtualNode();
     runUntil(scheduler, 5_000);
     expect(told).toEqual(['connectFailed p']);
   });
 
-  it('come up by themselves, and then nothing fails', () => {
+  it('reports no failure if the link comes up in time', () => {
     const { scheduler, node, told } = virtualNode();
     runUntil(scheduler, 100);
     node.link('p', true);
@@ -139,7 +139,7 @@ describe("the simulator's links", () => {
     expect(told).toEqual(['peerUp p']);
   });
 
-  it('are not answered to a life that is over', () => {
+  it('does not answer the request of an earlier incarnation', () => {
     const { scheduler, node, told } = virtualNode();
     runUntil(scheduler, 100);
     node.crash();

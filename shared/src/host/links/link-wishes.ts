@@ -2,12 +2,15 @@ import { assert, type NodeId } from '../../core/index.js';
 import { linksWantedMax } from '../limits.js';
 import type { Network } from '../ports.js';
 
-/** The links that one instance has asked for, in its own name: they end with it, and nobody else's with them. */
+/**
+ * The links that one instance has requested. They are released when the instance stops, without affecting
+ * other instances' requests.
+ */
 export class LinkWishes {
   readonly #network: Network;
   readonly #owner: string;
   readonly #onAnswer: (peer: NodeId, up: boolean) => void;
-  /** The newest request for each peer. */
+  /** The latest request for each peer. */
   readonly #wishes = new Map<NodeId, { isAnswered: boolean }>();
 
   constructor(network: Network, owner: string, onAnswer: (peer: NodeId, up: boolean) => void) {
@@ -16,7 +19,7 @@ export class LinkWishes {
     this.#onAnswer = onAnswer;
   }
 
-  /** Whether each request has had its answer. */
+  /** Whether every request has been answered. */
   get areAnswered(): boolean {
     return [...this.#wishes.values()].every(({ isAnswered }) => isAnswered);
   }
@@ -25,7 +28,7 @@ export class LinkWishes {
     return [...this.#wishes.keys()];
   }
 
-  /** Asks for the same links again; the instance has had its answers. */
+  /** Requests the same links again without notifying the instance, which has already had the results. */
   restore(peers: readonly NodeId[]): void {
     for (const peer of peers) {
       this.#wishes.set(peer, { isAnswered: true });
@@ -48,7 +51,7 @@ export class LinkWishes {
     if (this.#wishes.delete(peer)) this.#network.disconnect(peer, this.#owner);
   }
 
-  /** Takes all wishes back. */
+  /** Withdraws all requests. */
   close(): void {
     for (const peer of [...this.#wishes.keys()]) this.disconnect(peer);
   }

@@ -13,7 +13,7 @@ import { messageId } from './message-id.js';
 import type { Signing } from './signing.js';
 
 export type MessageFrame = Extract<Frame, { kind: 'message' }>;
-/** What waits in an inbox: a message, or a snapshot with the message that announced it. */
+/** An item in an inbox: a message, or a snapshot with the message that announced it. */
 export type Arrived =
   | { readonly message: unknown; readonly id: string; readonly snapshot: null; readonly frame: Uint8Array }
   | { readonly message: unknown; readonly id: null; readonly snapshot: Uint8Array };
@@ -29,14 +29,17 @@ export type ArrivalsContext = {
   readonly trace: (name: InstanceName, body: TraceBody) => void;
   readonly touched: (name: InstanceName, message: string, touches: readonly Touch[]) => void;
   readonly lost: (name: InstanceName, message: string, from: NodeId, to: NodeId, reason: LossReason) => void;
-  /** What slow motion adds to a way that takes so long, in lab ms. */
+  /** Returns the part of `fullMs` that slow motion adds as transit time, in cluster ms. */
   readonly transitMs: (fullMs: number) => number;
   readonly deliver: (name: InstanceName, from: NodeId, arrived: Arrived) => void;
-  /** A snapshot waits here no more, whatever became of it. */
+  /** Called when a snapshot leaves the inbox, whether it was delivered or dropped. */
   readonly snapshotLeft: (name: InstanceName, from: NodeId) => void;
 };
 
-/** What others say to the instances of a run, on its way in: read, held back by faults and slow motion, and checked. */
+/**
+ * Processes a run's incoming messages: parses and authorises them, delays them for faults and slow motion,
+ * and verifies their signatures.
+ */
 export class Arrivals {
   readonly #context: ArrivalsContext;
   readonly #inboxes = new Map<InstanceName, Inbox<Arrived>>();
@@ -79,7 +82,7 @@ export class Arrivals {
 
   #read(name: InstanceName, from: NodeId, { frame, snapshot }: FramedItem): Arrived {
     const read = decodeFrame(frame);
-    assert(read.kind === 'message', 'what waits here came in a frame for messages');
+    assert(read.kind === 'message', 'this inbox holds only message frames');
     const message = this.#context.spec.protocol.parseMessage(read.body, name);
     return snapshot === null
       ? { message, id: messageId(from, read), snapshot, frame }
@@ -90,7 +93,10 @@ export class Arrivals {
     for (const inbox of this.#inboxes.values()) inbox.close();
   }
 
-  /** Takes a message, and what it was decoded from. Throws what the protocol's `parseMessage` throws. */
+  /**
+   * Queues a received message. `bytes` is its encoded frame. Propagates errors from the protocol's
+   * `parseMessage`.
+   */
   take(from: NodeId, frame: MessageFrame, bytes: Uint8Array): void {
     const { host, spec, authorisation, links, signing, trace, touched, lost, transitMs } = this.#context;
     const { self, clock, recorder, tracing } = host;
@@ -118,7 +124,10 @@ export class Arrivals {
     if (isTaken !== true) lost(frame.to, id, from, self, 'overflow');
   }
 
-  /** A whole snapshot waits in its sender's order, like a message; it has a bound of its own. */
+  /**
+   * Queues a complete snapshot in order with its sender's messages. Snapshots do not count towards the
+   * inbox's byte limit.
+   */
   takeSnapshot(name: InstanceName, from: NodeId, { message, data }: ArrivedSnapshot): boolean {
     const { signing, transitMs } = this.#context;
     const arrived: Arrived = { message, id: null, snapshot: data };
@@ -131,7 +140,7 @@ export class Arrivals {
     return [...this.#inboxes.values()].flatMap((inbox) => inbox.next().flatMap(({ id }) => id ?? []));
   }
 
-  /** Delivers one message now, or loses it, whatever the clock says; null when it did. */
+  /** Delivers or drops one message immediately, regardless of its due time. Returns null on success. */
   settle(message: string, isLost: boolean): StepError | null {
     const { host, lost } = this.#context;
     let error: StepError = 'nothing-waits';
@@ -147,7 +156,7 @@ export class Arrivals {
     return error;
   }
 
-  /** A cut takes what is under way, too: the messages that wait have not arrived yet. */
+  /** Drops the waiting messages on links that are now cut, because they count as still in transit. */
   cut(): void {
     const { host, links } = this.#context;
     for (const [name, inbox] of this.#inboxes) {
@@ -166,7 +175,7 @@ export class Arrivals {
     if (arrived.id !== null) lost(name, arrived.id, from, host.self, 'unauthorised');
   }
 
-  /** It waits no more. Answers whether a cut keeps it from its receiver. */
+  /** Handles an item that has left the inbox. Returns true if a cut link drops it. */
   #isCutOff(name: InstanceName, from: NodeId, { id, snapshot }: Arrived): boolean {
     const { host, links, touched, lost, snapshotLeft } = this.#context;
     if (snapshot !== null) snapshotLeft(name, from);

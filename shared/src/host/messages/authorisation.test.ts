@@ -45,7 +45,7 @@ describe('a server message', () => {
   });
 });
 
-test('clients cannot keep out the snapshot of a server that the receiver does not know as a voter', () => {
+test('clients cannot use up the snapshot slots that a newly added server needs', () => {
   const lab = start(true, { current: all });
   const chunk = {
     kind: 'snapshotChunk',

@@ -7,7 +7,7 @@ import type { RunSpec } from '../run-spec.js';
 const frameSenders: { readonly [Kind in Frame['kind']]: Sender } = {
   message: 'participant',
   snapshotChunk: 'server',
-  // An observer receives snapshots, too.
+  // Observers also receive snapshots.
   snapshotAck: 'participant',
   statementsWanted: 'server',
   statements: 'server',
@@ -35,7 +35,7 @@ export class Authorisation {
     // A new client knows only the initial voters, so it depends on retired servers to find the current ones.
     const allowsRetired = to === clientInstance;
     if (!this.#is(from, protocol.senderOf(message, options), allowsRetired)) return false;
-    // A new co-host's request may arrive before the news of the appointment. Its client retries.
+    // A new co-host's request may arrive before the room document that appoints it. Its client retries.
     const asker = protocol.voters.changeAskedBy?.(message) ?? null;
     return asker === null || this.#host.isAdministrator(asker);
   }

@@ -1,16 +1,19 @@
 import { equalBytes } from '../../core/index.js';
 
-/** All together, with their signatures: those of a few windows of sequence numbers, each some 400 bytes. */
+/**
+ * Total size of the cache, including signatures. Holds a few windows of sequence numbers at about 400 bytes
+ * per statement.
+ */
 const bytesMax = 4 * 1024 * 1024;
-/** Larger ones are not worth their room: they would drive out many that come again. */
+/** Larger statements are not cached, because they would evict many small ones that recur. */
 const statementBytesMax = 4 * 1024;
 
 /**
- * Statements whose signatures are known to hold, the newest ones. Certificates repeat what came by itself before, and a batch its
- * clients' requests: those need no second check. They are compared whole, so nothing but the very same statement passes.
+ * Caches recently verified statements. Certificates repeat earlier messages, and batches repeat client
+ * requests, so these need no second verification. A hit requires identical bytes and signature.
  */
 export class CheckedStatements {
-  /** By the signature, a character a byte. */
+  /** Keyed by the signature, as one character per byte. */
   readonly #statements = new Map<string, Uint8Array>();
   #bytes = 0;
 

@@ -18,7 +18,7 @@ function claim(signer: string, text: string, inner: Signed<Claim> | null = null)
 
 const message = (signed: Signed<Claim>): ToyMessage => ({ type: 'claim', claim: signed });
 
-/** Signed as the host signs, with the key of `signer`. */
+/** Signs a statement with its signer's key, as the runtime would. */
 function seal(part: Signed<Claim>, scope: readonly string[] = ['', 'run1', 'server']): Signed<Claim> {
   let signature = new Uint8Array();
   const bytes = encodeCanonical([...scope, part.signer, part.statement, part.body]);
@@ -28,7 +28,9 @@ function seal(part: Signed<Claim>, scope: readonly string[] = ['', 'run1', 'serv
   return { ...part, signature };
 }
 
-/** Answers later, the first call after the longest time: who did not wait in line would overtake. */
+/**
+ * Crypto that completes each call after the given delay, so that later calls can finish before earlier ones.
+ */
 function slowCrypto(...delaysMs: number[]): NonNullable<LabOptions['crypto']> {
   return (node, scheduler): Crypto => {
     const honest = honestCrypto(node);
@@ -44,8 +46,8 @@ function slowCrypto(...delaysMs: number[]): NonNullable<LabOptions['crypto']> {
   };
 }
 
-describe('a signed statement', () => {
-  it('is signed on the way out, with all that is nested in it, and checked on the way in', () => {
+describe('signed statements', () => {
+  it('signs nested statements on sending and verifies them on receipt', () => {
     const lab = new Lab({ nodes: 2 }).start();
     const nested = claim('n1', 'outer', claim('n1', 'inner'));
     lab.node(1).do([{ type: 'send', to: 'n2', message: message(nested) }]);
@@ -60,7 +62,7 @@ describe('a signed statement', () => {
     expect(lab.node(2).texts()).toEqual(['outer']);
   });
 
-  it('stays unsigned in the state of who made it: the signature is in the copy that leaves', () => {
+  it("signs a copy and leaves the sender's state unsigned", () => {
     const lab = new Lab({ nodes: 2 }).start();
     lab.node(1).do([{ type: 'send', to: 'n2', message: message(claim('n1', 'mine')) }]);
     lab.run(20);
@@ -69,7 +71,7 @@ describe('a signed statement', () => {
     expect(lab.node(2).texts()).toEqual(['mine']);
   });
 
-  it('is signed once however many it is sent to', () => {
+  it('signs a statement once when it is sent to several peers', () => {
     let signed = 0;
     const counting = (node: string): Crypto => {
       const honest = honestCrypto(node);
@@ -91,19 +93,19 @@ describe('a signed statement', () => {
   });
 
   it.each([
-    ['without its signature', claim('n2', 'x')],
-    ['whose words were changed', { ...seal(claim('n2', 'x')), body: { text: 'y', inner: null } }],
-    ['that says of itself that another one made it', { ...seal(claim('n2', 'x')), signer: 'n3' }],
-    ['of another type', { ...seal(claim('n2', 'x')), statement: 'vow' }],
-    ['that says of itself that its client made it', { ...seal(claim('n2', 'x')), instance: 'client' }],
-    ['of another run', seal(claim('n2', 'x'), ['', 'run0', 'server'])],
-    ['of another room', seal(claim('n2', 'x'), ['other', 'run1', 'server'])],
-    ['of another instance', seal(claim('n2', 'x'), ['', 'run1', 'client'])],
+    ['without a signature', claim('n2', 'x')],
+    ['with a modified body', { ...seal(claim('n2', 'x')), body: { text: 'y', inner: null } }],
+    ['with a changed signer', { ...seal(claim('n2', 'x')), signer: 'n3' }],
+    ['with a changed type', { ...seal(claim('n2', 'x')), statement: 'vow' }],
+    ['with a changed instance', { ...seal(claim('n2', 'x')), instance: 'client' }],
+    ['signed for another run', seal(claim('n2', 'x'), ['', 'run0', 'server'])],
+    ['signed for another room', seal(claim('n2', 'x'), ['other', 'run1', 'server'])],
+    ['signed for another instance', seal(claim('n2', 'x'), ['', 'run1', 'client'])],
     [
-      'with a forged one inside',
+      'containing a forged statement',
       seal(claim('n2', 'x', { ...claim('n3', 'z'), signature: Uint8Array.of(1) })),
     ],
-  ])('%s is never delivered, and told as forged', (_what, forged) => {
+  ])('drops a statement %s and traces it as forged', (_what, forged) => {
     const lab = new Lab({ nodes: 3 }).start();
     lab.node(1).hear('n2', message(forged));
     lab.node(1).hear('n2', message(seal(claim('n2', 'honest'))));
@@ -113,14 +115,14 @@ describe('a signed statement', () => {
     expect(lab.node(1).failures).toEqual([]);
   });
 
-  it('of a third party is delivered, relayed as it is: whose it must be is for the protocol to say', () => {
+  it('delivers a validly signed statement relayed from a third node', () => {
     const lab = new Lab({ nodes: 3 }).start();
     lab.node(1).hear('n2', message(seal(claim('n3', 'as n3 said'))));
     lab.run(20);
     expect(lab.node(1).texts()).toEqual(['as n3 said']);
   });
 
-  it('of the client is signed as the client’s when the server sends it on', () => {
+  it("signs a client's statement for the client instance when the server forwards it", () => {
     const lab = new Lab({ nodes: 2 }).start();
     const asked: Signed<Claim> = { ...claim('n1', 'asked'), instance: 'client' };
     lab.node(1).do([{ type: 'send', to: 'n2', message: message(asked) }]);
@@ -131,7 +133,7 @@ describe('a signed statement', () => {
     });
   });
 
-  it('lets a true one of a third party pass inside', () => {
+  it("accepts a third node's valid statement nested inside another", () => {
     const lab = new Lab({ nodes: 3 }).start();
     const witnessed = claim('n1', 'as n3 says', seal(claim('n3', 'so it is')));
     lab.node(1).do([{ type: 'send', to: 'n2', message: message(witnessed) }]);
@@ -140,13 +142,13 @@ describe('a signed statement', () => {
   });
 });
 
-describe('crypto that answers later', () => {
+describe('asynchronous crypto', () => {
   const sendAll = (lab: Lab, ...messages: ToyMessage[]): void => {
     lab.node(1).do(messages.map((one) => ({ type: 'send', to: 'n2', message: one })));
   };
   const plain: ToyMessage = { type: 'say', text: 'plain' };
 
-  it('keeps the order of what it signs for a peer, and holds up nothing that needs no signature', () => {
+  it('sends signed messages to a peer in order without delaying unsigned ones', () => {
     const lab = new Lab({ nodes: 2, crypto: slowCrypto(40, 5) }).start();
     sendAll(lab, message(claim('n1', 'first')), message(claim('n1', 'second')), plain);
     lab.run(20);
@@ -155,7 +157,7 @@ describe('crypto that answers later', () => {
     expect(lab.node(2).texts()).toEqual(['plain', 'first', 'second']);
   });
 
-  it('keeps the order of what it checks from a peer, and holds up nothing that needs no check', () => {
+  it("delivers a peer's signed messages in order without delaying unsigned ones", () => {
     const lab = new Lab({ nodes: 1, crypto: slowCrypto(40, 5) }).start();
     for (const text of ['first', 'second']) lab.node(1).hear('n2', message(seal(claim('n2', text))));
     lab.node(1).hear('n2', plain);
@@ -167,7 +169,7 @@ describe('crypto that answers later', () => {
     expect(lab.node(1).texts().slice(3)).toEqual(['first', 'second']);
   });
 
-  it('sends and delivers nothing once the run has stopped', () => {
+  it('sends and delivers nothing after the run has stopped', () => {
     const lab = new Lab({ nodes: 2, crypto: slowCrypto(40) }).start();
     lab.node(1).hear('n2', message(seal(claim('n2', 'late'))));
     sendAll(lab, message(claim('n1', 'late')));
@@ -177,10 +179,10 @@ describe('crypto that answers later', () => {
   });
 });
 
-describe('a message with statements', () => {
+describe('limits on signed messages', () => {
   const nested = message(claim('n1', 'outer', claim('n1', 'inner')));
 
-  it('that has more of them than its protocol needs is forged', () => {
+  it('treats a message with more statements than the protocol allows as forged', () => {
     for (const [partsMax, texts] of [
       [1, []],
       [2, ['outer']],
@@ -195,7 +197,7 @@ describe('a message with statements', () => {
     }
   });
 
-  it('is lost where too many wait for their signatures, and told as that', () => {
+  it('drops and traces a message when too many are waiting to be signed', () => {
     const crypto = (node: string): Crypto => ({ ...honestCrypto(node), sign: () => undefined });
     const lab = new Lab({ nodes: 2, crypto }).start();
     const send = { type: 'send', to: 'n2', message: message(claim('n1', 'one')) } as const;

@@ -17,15 +17,15 @@ export type DeparturesOptions = {
   readonly voters: readonly NodeId[];
   readonly random: RandomState;
   readonly signing: Signing;
-  /** Calls back after so many ms of lab time. */
+  /** Schedules a callback after a delay in cluster ms. */
   readonly schedule: (afterMs: number, then: () => void) => void;
-  /** It is signed, and leaves. */
+  /** Sends a message that has been signed, if necessary. */
   readonly transmit: (name: InstanceName, to: NodeId, target: InstanceName, message: unknown) => void;
-  /** Too much waits to be signed. */
+  /** Called when a message is dropped because too many are waiting to be signed. */
   readonly overflow: (name: InstanceName, to: NodeId) => void;
 };
 
-/** What the Processes say to others, on its way out: made a lie where this node is a liar, then signed. */
+/** Processes a run's outgoing messages: mutates them if this node is Byzantine, then signs them. */
 export class Departures {
   readonly #options: DeparturesOptions;
   readonly #outbox = new Outbox(outboxMessagesMax);
@@ -37,7 +37,7 @@ export class Departures {
     this.#options = options;
   }
 
-  /** With whom this node lies, itself included; nobody while it is honest. */
+  /** The nodes with which this node colludes, including itself. Empty if it is correct. */
   get club(): readonly NodeId[] {
     return this.#club;
   }
@@ -47,7 +47,10 @@ export class Departures {
     this.#outbox.close();
   }
 
-  /** Liars are made here, between the Process and the signer: a lie is signed with this node's own key, like a truth. */
+  /**
+   * Sets or clears Byzantine behaviour. Messages are mutated before signing, so they carry this node's valid
+   * signature.
+   */
   lie(spec: LiarSpec | null): void {
     const { protocol, voters, self, random } = this.#options;
     this.#liar = null;
@@ -56,25 +59,31 @@ export class Departures {
     const { forgery } = protocol;
     const known = strategiesIn(forgery);
     const strange = spec.strategies.find((strategy) => !known.includes(strategy));
-    if (strange !== undefined) throw new RangeError(`${strange} means nothing in ${protocol.name}`);
+    if (strange !== undefined) throw new RangeError(`${protocol.name} does not support the Byzantine behaviour ${strange}`);
     this.#liar = new Liar({ self, voters, spec, forgery: forgery ?? null, seed: nextUint32(random) });
     this.#club = [self, ...spec.club];
   }
 
   send(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
-    // A node's own client tells what its user asked.
+    // Only the server is Byzantine. The node's client submits its user's requests unchanged.
     if (this.#liar === null || name !== serverInstance) return this.#sign(name, to, target, message);
     for (const uttered of this.#liar.say(to, target, message)) this.#utter(name, to, target, uttered);
   }
 
-  /** What a snapshot's announcement becomes, and when; null where a liar keeps the snapshot. */
+  /**
+   * Returns the snapshot announcement to send and its delay, or null if a Byzantine node withholds the
+   * snapshot.
+   */
   hand(name: InstanceName, to: NodeId, announcement: unknown): Uttered | null {
     return this.#liar === null
       ? { message: announcement, afterMs: 0 }
       : this.#liar.hand(to, name, announcement);
   }
 
-  /** A server's message was delivered here: a liar may have something to say of it. */
+  /**
+   * Shows a message delivered to the server to the Byzantine adversary, which may inject messages in
+   * response.
+   */
   heard(message: unknown): void {
     for (const remark of this.#liar?.hear(message) ?? [])
       this.#utter(serverInstance, remark.to, serverInstance, remark);

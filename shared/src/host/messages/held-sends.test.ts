@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { heldSendsMax } from '../limits.js';
 import { HeldSends } from './held-sends.js';
 
-test('a receiver that is owed much while the disk is slow loses its own messages, and nobody else’s', () => {
+test('drops only the messages of the receiver that exceeds its share of the buffer', () => {
   const held = new HeldSends<{ readonly to: string; readonly after?: number }>();
   const flood = Array.from({ length: heldSendsMax }, () => held.hold({ to: 'greedy', after: 1 }));
   expect(flood.filter((what) => what === 'waits')).toHaveLength(heldSendsMax / 2);
@@ -18,7 +18,7 @@ test('a receiver that is owed much while the disk is slow loses its own messages
   ]);
 });
 
-test('what still waits for a receiver counts once a part of it has left, until all is forgotten', () => {
+test("frees a receiver's share as its messages are released or cleared", () => {
   const held = new HeldSends<{ readonly to: string; readonly after?: number }>();
   const quarter = heldSendsMax / 4;
   const hold = (count: number, after: number): number =>

@@ -2,8 +2,8 @@ import type { NodeId, WriteId } from '../../core/index.js';
 import { heldSendsMax } from '../limits.js';
 
 /**
- * Messages that must not leave before what they tell of is on the disk. What waits for one receiver never takes more than all leave free:
- * who asks a lot while the disk is slow loses its own answers, and nobody else's.
+ * Holds messages until the write that they depend on is durable. One receiver's messages may use at most as
+ * much capacity as remains free, so a peer that floods a slow disk with requests loses only its own replies.
  */
 export class HeldSends<Send extends { readonly to: NodeId; readonly after?: WriteId | undefined }> {
   readonly #held = new Map<WriteId, Send[]>();
@@ -11,17 +11,20 @@ export class HeldSends<Send extends { readonly to: NodeId; readonly after?: Writ
   #count = 0;
   #lastDurable: WriteId = 0;
 
-  /** The newest write that is on the disk; those before it are, too. */
+  /** The id of the latest durable write. All earlier writes are durable too. */
   get lastDurable(): WriteId {
     return this.#lastDurable;
   }
 
-  /** Nothing waits while no write is under way, so this is all that there is to go on from. */
+  /** Restores from a checkpoint. No messages are held then, because no write is in progress. */
   restore(lastDurable: WriteId): void {
     this.#lastDurable = lastDurable;
   }
 
-  /** Keeps a message that has to wait, and answers whether it does: `due` may leave, `lost` found no room. */
+  /**
+   * Holds a message if its write is not durable yet. Returns `due` if it can be sent now, `waits` if it is
+   * held, and `lost` if the buffer is full.
+   */
   hold(send: Send): 'due' | 'waits' | 'lost' {
     const { after, to } = send;
     if (after === undefined || after <= this.#lastDurable) return 'due';
@@ -36,8 +39,8 @@ export class HeldSends<Send extends { readonly to: NodeId; readonly after?: Writ
   }
 
   /**
-   * Says that `write` is on the disk, and hands out what waited for it. Waits of writes that the protocol skipped can't be:
-   * ids rise and complete in order.
+   * Marks `write` as durable and returns the messages that waited for it. No earlier write can have any left,
+   * because writes complete in id order.
    */
   release(write: WriteId): readonly Send[] {
     this.#lastDurable = write;

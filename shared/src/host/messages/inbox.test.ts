@@ -5,7 +5,7 @@ import { Inbox, type InboxLimits } from './inbox.js';
 
 type Done = (valid: boolean) => void;
 
-/** An inbox whose clock stands still unless `run` lets it go on, and what has come out of it. */
+/** Creates an inbox whose clock advances only through `run`, and a list of its outputs. */
 function setUp(limits: InboxLimits): {
   inbox: Inbox<string>;
   out: string[];
@@ -28,8 +28,8 @@ function setUp(limits: InboxLimits): {
   };
 }
 
-describe('an inbox', () => {
-  it('keeps room for others, however much one peer sends', () => {
+describe('Inbox', () => {
+  it('keeps capacity for other peers however many messages one sends', () => {
     const { inbox, add, out, run } = setUp({ messages: 100, bytes: 1_000_000 });
     const taken = (from: string): number =>
       Array.from({ length: 200 }, (_, i) => add(from, `${i}`)).filter((isTaken) => isTaken).length;
@@ -40,13 +40,13 @@ describe('an inbox', () => {
     expect(inbox.senders()).toEqual([]);
   });
 
-  it('keeps as much room in bytes', () => {
+  it('applies the same share to the byte limit', () => {
     const { add } = setUp({ messages: 1_000, bytes: 1_000 });
     expect(Array.from({ length: 100 }, () => add('loud', '')).filter((isTaken) => isTaken)).toHaveLength(50);
     expect(add('honest', 'hello')).toBe(true);
   });
 
-  it('has room again for each that has left, while others of its peer still wait', () => {
+  it('frees capacity for each delivered message while others still wait', () => {
     const { add, out, run } = setUp({ messages: 4, bytes: 40 });
     expect([add('a', '0', undefined, 1), add('a', '1', undefined, 2), add('a', 'lost')]).toEqual([
       true,
@@ -61,7 +61,7 @@ describe('an inbox', () => {
     expect(out).toEqual([0, 1, 2, 3, 4, 5, 6].map((item) => `a ${item}`));
   });
 
-  it('checks few messages of one peer at once, so that others’ are not behind all of them', () => {
+  it('limits concurrent checks per peer, so that other peers are not delayed', () => {
     const { add, out, run } = setUp({ messages: 1_000, bytes: 1_000_000 });
     const begun: Done[] = [];
     const check = (done: Done): void => {
@@ -74,7 +74,7 @@ describe('an inbox', () => {
     begun[before]?.(true);
     run();
     expect(out).toEqual(['honest hello']);
-    // Each that ends lets another begin; all come out in their order.
+    // Each completed check starts another, and the messages come out in order.
     for (let at = 0; at < begun.length; at++) if (at !== before) begun[at]?.(at % 2 === 0);
     run();
     expect(begun).toHaveLength(101);
@@ -83,7 +83,7 @@ describe('an inbox', () => {
     );
   });
 
-  it('takes any number of checks that are answered at once', () => {
+  it('handles many synchronous checks without overflowing the stack', () => {
     const { add, out, run } = setUp({ messages: 100_000, bytes: 10_000_000 });
     const waiting: Done[] = [];
     for (let i = 0; i < 40_000; i++) {
@@ -98,16 +98,16 @@ describe('an inbox', () => {
   });
 });
 
-describe('messages of one peer', () => {
+describe('messages from one peer', () => {
   const roomy = { messages: 100, bytes: 100_000 };
-  /** Checks that wait for the test, by the text of their message. */
+  /** Checks that the test completes, keyed by message text. */
   function checks() {
     const begun = new Map<string, Done>();
     const of = (item: string) => (done: Done) => void begun.set(item, done);
     return { of, end: (item: string, valid = true) => begun.get(item)?.(valid) };
   }
 
-  it('stay in their order however they are delayed, and wait for no other peer’s', () => {
+  it('stay in order under any delay and do not wait for other peers', () => {
     const { add, out, run } = setUp(roomy);
     add('a', '1', undefined, 50);
     add('a', '2', undefined, 0);
@@ -119,7 +119,7 @@ describe('messages of one peer', () => {
     expect(out).toEqual(['b 1', 'a 1', 'a 2']);
   });
 
-  it('wait for the checks of those before them only where they are signed, too', () => {
+  it('wait for earlier signature checks only if they are signed themselves', () => {
     const { add, out, run } = setUp(roomy);
     const { of, end } = checks();
     add('a', 'signed', of('signed'));
@@ -134,7 +134,7 @@ describe('messages of one peer', () => {
     expect(out).toEqual(['a plain', 'a plain again', 'a signed', 'a signed too']);
   });
 
-  it('are refused in their turn, before they are due, where a signature does not hold', () => {
+  it('are rejected in order, before their due time, if a signature is invalid', () => {
     const { add, out, run } = setUp(roomy);
     const { of, end } = checks();
     add('a', 'first', undefined, 5);
@@ -145,7 +145,7 @@ describe('messages of one peer', () => {
     expect(out).toEqual(['a first', 'a forged refused']);
   });
 
-  it('can be taken out, in order, which leaves their room to others, and are not delivered then', () => {
+  it('can be dropped in order, which frees their capacity', () => {
     const { inbox, add, out, run } = setUp({ messages: 6, bytes: 60 });
     const { of, end } = checks();
     add('a', 'plain');
@@ -160,7 +160,7 @@ describe('messages of one peer', () => {
     expect(out).toEqual(['b 1', 'b 2', 'b 3']);
   });
 
-  it('can be delivered before they are due, the first one first, once they are checked', () => {
+  it('can be delivered early, in order, once verified', () => {
     const { inbox, add, out, run } = setUp(roomy);
     const { of, end } = checks();
     const deliver = (wanted: string): string =>
@@ -179,7 +179,7 @@ describe('messages of one peer', () => {
     expect(out).toEqual(['a signed', 'a plain', 'b other']);
   });
 
-  it('come to nobody once the inbox is closed', () => {
+  it('are not delivered after the inbox is closed', () => {
     const { inbox, add, out, run } = setUp(roomy);
     for (const from of ['a', 'b']) add(from, '1');
     inbox.close();

@@ -3,17 +3,20 @@ import type { Cancel, LabClock } from '../lab/lab-clock.js';
 
 export type InboxReceiver<Item> = {
   readonly deliver: (from: NodeId, item: Item) => void;
-  /** A signature in it does not hold. */
+  /** Called instead of `deliver` if the item has an invalid signature. */
   readonly refuse: (from: NodeId, item: Item) => void;
 };
 
 /**
- * What may wait at once, from all peers together. What waits from one never takes more than all leave free: so one alone fills no more than
- * half, and there is always room for another (dynamic thresholds, Choudhury and Hahne 1998).
+ * The total capacity of an inbox. One peer may use at most as much capacity as remains free, so it can fill
+ * at most half and space is always left for another peer (dynamic thresholds, Choudhury and Hahne 1998).
  */
 export type InboxLimits = { readonly messages: number; readonly bytes: number };
 
-/** Messages of one peer that are checked at once: who sends many waits for its own, and others' come in between. */
+/**
+ * Maximum number of concurrent signature checks per peer, so that one peer's flood does not delay the checks
+ * of others.
+ */
 const checksPerPeerMax = 16;
 
 type Check = (done: (valid: boolean) => void) => void;
@@ -22,28 +25,33 @@ type Waiting<Item> = {
   readonly bytes: number;
   state: 'checking' | 'ready' | 'refused';
   readonly dueMs: number;
-  /** Counts what the peer has sent. */
+  /** The item's position among the peer's messages. */
   readonly place: number;
 };
-/** What waits from one peer. */
+/** The waiting messages of one peer. */
 type Queue<Item> = {
-  /** What carries signatures; the rest waits for no check. */
+  /** Messages with signatures. Those in `plain` need no verification. */
   readonly signed: Waiting<Item>[];
   readonly plain: Waiting<Item>[];
   bytes: number;
-  /** When the last that came is due, and how many came. */
+  /** The due time of the latest message, and the number of messages received. */
   dueMs: number;
   places: number;
-  /** Those whose checks have not begun. */
+  /** Messages whose verification has not started. */
   readonly unchecked: { readonly waiting: Waiting<Item>; readonly check: Check }[];
   checks: number;
   isBeginning: boolean;
 };
 
-/** What waits, as the frame that it came in; of a snapshot that came whole, its announcement. */
+/**
+ * A serialised inbox item: the frame it arrived in or, for a complete snapshot, its announcement and data.
+ */
 export type FramedItem = { readonly frame: Uint8Array; readonly snapshot: Uint8Array | null };
 
-/** What waits of each peer, signed and then plain, each in order, and where it waits to be woken. */
+/**
+ * The checkpoint of an inbox: each peer's signed and then unsigned messages in order, and the position of its
+ * wake-up timer.
+ */
 export type InboxImage = readonly {
   readonly from: NodeId;
   readonly dueMs: number;
@@ -60,8 +68,9 @@ export type InboxImage = readonly {
 }[];
 
 /**
- * Messages on their way into one instance. Each peer's messages stay in order, however faults delay them; the lab clock says when
- * each is due. Those that carry signatures wait for the checks of the earlier ones; those that carry none don't, and may overtake.
+ * Queues the incoming messages of one instance until they are due in cluster time. Each peer's messages stay
+ * in order regardless of injected delays. The exception is that unsigned messages may overtake signed ones
+ * that are still being verified.
  */
 export class Inbox<Item> {
   readonly #clock: LabClock;
@@ -79,8 +88,8 @@ export class Inbox<Item> {
   }
 
   /**
-   * Takes a message of so many bytes that is due `delayMs` from now. `check`, where given, answers later whether it may be delivered.
-   * Answers false when there is no room for it, and the message is lost.
+   * Queues a message that is due in `delayMs`. If given, `check` decides asynchronously whether it may be
+   * delivered. Returns false if the inbox is full and the message is dropped.
    */
   add(from: NodeId, item: Item, bytes: number, delayMs: number, check?: Check): boolean {
     const queue = this.#peers.get(from) ?? emptyQueue();
@@ -90,7 +99,7 @@ export class Inbox<Item> {
     };
     if (lengthOf(queue) + 1 > left.messages || queue.bytes + bytes > left.bytes) return false;
     this.#peers.set(from, queue);
-    // Channels are ordered: what was sent later is due no earlier.
+    // Channels are ordered, so a message is never due before an earlier one.
     queue.dueMs = Math.max(this.#clock.nowMs() + delayMs, queue.dueMs);
     queue.places += 1;
     const state = check === undefined ? 'ready' : 'checking';
@@ -108,8 +117,8 @@ export class Inbox<Item> {
   }
 
   /**
-   * Gives `take`, of all that waits here, the one that `isMeant`, now and not when it is due: the clock may stand still. One
-   * whose sender has sent another before it stays where it is, and so does one that is still being checked.
+   * Removes the matching item and passes it to `take` immediately, even while paused. Does nothing if the
+   * item is behind another from the same sender or is still being verified.
    */
   takeNow(
     isMeant: (item: Item) => boolean,
@@ -132,12 +141,12 @@ export class Inbox<Item> {
     return [...this.#peers.values()].flatMap((queue) => nextOf(queue)?.item ?? []);
   }
 
-  /** Those from whom something waits. */
+  /** Returns the peers that have waiting messages. */
   senders(): readonly NodeId[] {
     return [...this.#peers.keys()];
   }
 
-  /** Takes out all that waits from a peer, in order. */
+  /** Removes and returns all of a peer's waiting items, in order. */
   drop(from: NodeId): readonly Item[] {
     const queue = this.#peers.get(from) ?? emptyQueue<Item>();
     this.#peers.delete(from);
@@ -149,11 +158,13 @@ export class Inbox<Item> {
     return inOrder(queue).map(({ item }) => item);
   }
 
-  /** Asked while no check is under way: then whatever waits here waits for its time. */
+  /**
+   * Takes a checkpoint. No verification may be in progress, so every item is waiting only for its due time.
+   */
   image(write: (item: Item) => FramedItem): InboxImage {
     return [...this.#peers].map(([from, queue]) => {
       const wakes = this.#clock.placeOf(this.#wakes.get(from) ?? null);
-      assert(wakes !== null && queue.checks === 0, 'what waits in a quiet inbox waits for its time');
+      assert(wakes !== null && queue.checks === 0, 'every item in an idle inbox waits only for its due time');
       const written = (isSigned: boolean) => (one: Waiting<Item>) => {
         const { item, bytes, dueMs, place, state } = one;
         return { item: write(item), bytes, dueMs, place, isSigned, isRefused: state === 'refused' };
@@ -181,14 +192,17 @@ export class Inbox<Item> {
     }
   }
 
-  /** Nothing is delivered any more. */
+  /** Discards all items and stops delivery. */
   close(): void {
     for (const from of this.senders()) this.drop(from);
     for (const cancel of this.#wakes.values()) cancel();
     this.#wakes.clear();
   }
 
-  /** In the order in which they came, a few at a time. Many are answered at once, so that one that ends begins no other by itself. */
+  /**
+   * Starts checks in arrival order, up to the limit. Guards against re-entry, because checks that complete
+   * synchronously would recurse without bound.
+   */
   #beginChecks(from: NodeId, queue: Queue<Item>): void {
     if (queue.isBeginning) return;
     queue.isBeginning = true;
@@ -242,7 +256,9 @@ export class Inbox<Item> {
   }
 }
 
-/** The first, or the first without signatures while those of the first are being checked. */
+/**
+ * Returns the earliest item, or the earliest unsigned item if the first signed one is still being verified.
+ */
 function nextOf<Item>({ signed: [signed], plain: [plain] }: Queue<Item>): Waiting<Item> | undefined {
   if (signed === undefined || signed.state === 'checking') return plain;
   return plain !== undefined && plain.place < signed.place ? plain : signed;

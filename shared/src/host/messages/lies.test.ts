@@ -19,7 +19,7 @@ const claim = (signer: string, text: string): Signed<Claim> => ({
   signature: null,
 });
 
-/** Claims are votes here, and texts are replies. */
+/** A mutator that treats claims as votes and texts as replies. */
 const forgery: Forgery<ToyMessage> = {
   wordOf: ({ type }) => ({ kind: type === 'claim' ? 'vote' : 'reply', leader: null }),
   learn: () => undefined,
@@ -35,7 +35,7 @@ const forgery: Forgery<ToyMessage> = {
 type Toy = Protocol<never, never, ToyMessage, ToyOptions>;
 const forgeable = { ...(toyProtocol as unknown as Toy), forgery };
 
-/** Three nodes, the first of which lies. */
+/** Creates three nodes, the first of which is Byzantine. */
 function labWith(strategy: Strategy): Lab {
   const lab = new Lab({ nodes: 3 });
   for (const node of lab.nodes) {
@@ -53,8 +53,8 @@ const claimTo = (lab: Lab, instance = 'server'): void =>
     .node(1)
     .do([{ type: 'send', to: 'n2', message: { type: 'claim', claim: claim('n1', 'the truth') } }], instance);
 
-describe('a lie', () => {
-  it('is signed with the liar’s own key, like a truth', () => {
+describe('a Byzantine node', () => {
+  it('signs mutated messages with its own key', () => {
     const lab = labWith('lie-in-checkpoint');
     claimTo(lab);
     lab.run(20);
@@ -62,7 +62,7 @@ describe('a lie', () => {
     expect(lab.node(2).traced('lost')).toEqual([]);
   });
 
-  it('in another’s name is never delivered', () => {
+  it("cannot get a message delivered in another node's name", () => {
     const lab = labWith('forge-votes');
     claimTo(lab);
     lab.run(20);
@@ -75,7 +75,7 @@ describe('a lie', () => {
     ).toEqual(['forged', 'forged']);
   });
 
-  it('may be silence, or come late', () => {
+  it('can withhold or delay messages', () => {
     const silent = labWith('silent');
     claimTo(silent);
     const late = labWith('delaying');
@@ -89,7 +89,7 @@ describe('a lie', () => {
     expect([silent, late, stopped].map((lab) => lab.node(2).texts())).toEqual([[], ['the truth'], []]);
   });
 
-  it('may be about a snapshot: it is kept, as if it had been lost, or comes late', () => {
+  it('can withhold a snapshot, which looks like a failed transfer, or delay it', () => {
     const send = (strategy: Strategy): Lab => {
       const lab = labWith(strategy);
       lab.node(1).do([
@@ -108,7 +108,7 @@ describe('a lie', () => {
     expect([silent, late].map((lab) => lab.node(1).seen('snapshotSent')[0]?.ok)).toEqual([false, true]);
   });
 
-  it('may answer what is heard', () => {
+  it('can inject messages in response to those its server receives', () => {
     const lab = labWith('vote-for-all');
     lab.node(2).do([{ type: 'send', to: 'n1', message: { type: 'claim', claim: claim('n2', 'so it is') } }]);
     lab.run(20);
@@ -119,14 +119,14 @@ describe('a lie', () => {
     expect(lab.node(2).texts()).toHaveLength(1);
   });
 
-  it('is the server’s alone: what the node’s own user asks is passed on as it is', () => {
+  it("leaves its own client's messages unchanged", () => {
     const lab = labWith('silent');
     claimTo(lab, 'client');
     lab.run(20);
     expect(lab.node(2).seen('deliver', 'client')).toHaveLength(1);
   });
 
-  it('is told no more once the node is honest again, and is none of a protocol’s own where nobody has said how to lie there', () => {
+  it('can be made correct again, and supports only generic behaviours if the protocol has no mutator', () => {
     const lab = labWith('silent');
     lab.node(1).host.lie(labRun, null);
     claimTo(lab);
@@ -141,8 +141,8 @@ describe('a lie', () => {
   });
 });
 
-describe('who lies, and how,', () => {
-  it.each(strategies)('stands in nothing that leaves the node: %s', (strategy) => {
+describe('secrecy of Byzantine behaviour', () => {
+  it.each(strategies)('does not reveal the strategy %s in the trace or the input recording', (strategy) => {
     const lab = labWith(strategy);
     claimTo(lab);
     lab.node(2).do([{ type: 'send', to: 'n1', message: { type: 'claim', claim: claim('n2', 'it is') } }]);
@@ -154,8 +154,8 @@ describe('who lies, and how,', () => {
   });
 });
 
-describe('the digest of a snapshot', () => {
-  it('is told with the snapshot to a protocol that proves them: when it is taken, received, and found on disk', () => {
+describe('snapshot digests', () => {
+  it('accompany a snapshot that is taken, received or loaded, if the protocol asks for them', () => {
     const protocol = { ...toyProtocol, signed: { partsOf: () => [], provesSnapshots: true } };
     const lab = new Lab({ nodes: 2 });
     for (const node of lab.nodes) {
@@ -185,7 +185,7 @@ describe('the digest of a snapshot', () => {
     expect(lab.node(1).seen('start').at(-1)?.disk.snapshot?.digest).toBe(taken?.digest);
   });
 
-  it('is told to no other, and tells any two snapshots apart', () => {
+  it('are omitted for other protocols, and differ between snapshots', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([
       { type: 'commit', entries: [{ index: 1, reign: 1, command: null }] },

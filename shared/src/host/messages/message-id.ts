@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/index.js';
 
-/** The id of a message in the trace: no other message of this sender, in this life or another, has it. */
+/** Returns a message's id in the trace, which is unique across all incarnations of the sender. */
 export function messageId(sender: NodeId, { life, message }: { life: number; message: number }): string {
   return `${sender}:${life}:${message}`;
 }

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { Outbox } from './outbox.js';
 
-/** An outbox, the messages that are being signed, by their text, and what has left. */
+/**
+ * Creates an outbox, a way to complete the signing of messages by their text, and a list of sent messages.
+ */
 function setUp(max = 100) {
   const outbox = new Outbox(max);
   const signing = new Map<string, (message: unknown) => void>();
@@ -18,8 +20,8 @@ function setUp(max = 100) {
   return { outbox, add, signed, left };
 }
 
-describe('messages that are being signed', () => {
-  it('leave in their order, and wait for nobody else’s', () => {
+describe('Outbox', () => {
+  it("sends each peer's messages in order without waiting for other peers", () => {
     const { add, signed, left } = setUp();
     for (const text of ['a1', 'a2', 'a3']) add('a', text);
     add('b', 'b1');
@@ -31,7 +33,7 @@ describe('messages that are being signed', () => {
     expect(left).toHaveLength(4);
   });
 
-  it('take no more room for one than all leave free, and give it back as they leave', () => {
+  it('limits one peer to the remaining free capacity and frees it on sending', () => {
     const { add, signed } = setUp(8);
     const taken = (to: string): number =>
       Array.from({ length: 8 }, (_, i) => add(to, `${to}${i}`)).filter((isTaken) => isTaken).length;
@@ -40,7 +42,7 @@ describe('messages that are being signed', () => {
     expect(taken('d')).toBe(4);
   });
 
-  it('stay where they are once the run has ended', () => {
+  it('sends nothing after it is closed', () => {
     const { outbox, add, signed, left } = setUp();
     add('a', 'a1');
     outbox.close();

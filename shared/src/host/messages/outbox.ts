@@ -3,8 +3,8 @@ import type { NodeId } from '../../core/index.js';
 type Leaving = { ready: boolean; message: unknown; readonly leave: (message: unknown) => void };
 
 /**
- * Messages that are being signed: each peer's leave in order, whatever the time that the earlier ones take. What waits for one never takes
- * more than all leave free.
+ * Keeps outgoing messages in order per peer while they are signed asynchronously. One peer's messages may use
+ * at most as much capacity as remains free.
  */
 export class Outbox {
   readonly #max: number;
@@ -16,8 +16,8 @@ export class Outbox {
   }
 
   /**
-   * `make` answers, now or later, with the message as it shall leave; `leave` is called with it in turn. Answers false
-   * when the outbox is full and the message is lost.
+   * Queues a message. `prepare` produces its final form, synchronously or later, and `send` is called with it
+   * in queue order. Returns false if the outbox is full and the message is dropped.
    */
   add(
     to: NodeId,
@@ -38,7 +38,7 @@ export class Outbox {
     return true;
   }
 
-  /** Nothing leaves any more. */
+  /** Discards all pending messages. */
   close(): void {
     this.#peers.clear();
     this.#count = 0;

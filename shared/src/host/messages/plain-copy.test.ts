@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { copyPlain } from './plain-copy.js';
 
-describe('a copy of plain data', () => {
-  it('is equal, and stays so when anything in the original is changed', () => {
+describe('copyPlain', () => {
+  it('returns an equal copy that is independent of the original', () => {
     const original = { list: [[1], { deep: 'a' }, null], bytes: Uint8Array.of(1), none: undefined, is: true };
     const copy = copyPlain(original);
     expect(copy).toEqual(original);
@@ -13,12 +13,12 @@ describe('a copy of plain data', () => {
     expect(copy).toMatchObject({ list: [[1], { deep: 'a' }, null] });
   });
 
-  it('shares bytes, which nobody changes', () => {
+  it('shares byte arrays instead of copying them', () => {
     const bytes = new Uint8Array(3);
     expect(copyPlain([bytes])[0]).toBe(bytes);
   });
 
-  it('is made of objects without a prototype, too, and of nothing that is more than data', () => {
+  it('accepts objects without a prototype and rejects anything but plain data', () => {
     expect(copyPlain(Object.assign(Object.create(null), { a: 1 }))).toEqual({ a: 1 });
     for (const value of [new Map(), new Date(0), () => 0, Symbol('x')]) {
       for (const wrapped of [value, [value], { value }])

@@ -1,9 +1,9 @@
 import { assert } from '../../core/index.js';
 
 /**
- * A deep copy of plain data (numbers, strings, booleans, null, Uint8Array, arrays and objects of them). Bytes are values,
- * which nobody changes in place: the copy shares them. Throws `AssertionFailed` on anything else, which no state, event or
- * message of a Process may hold.
+ * Deep-copies plain data (numbers, strings, booleans, null, `Uint8Array`, and arrays and objects of these).
+ * Byte arrays are treated as immutable and shared. Throws `AssertionFailed` on any other value, which the
+ * state, events and messages of a `Process` must not contain.
  */
 export function copyPlain<T>(value: T): T {
   return copyAny(value) as T;
@@ -25,7 +25,7 @@ function copy(value: object): object {
   if (value instanceof Uint8Array) return value;
   const prototype: unknown = Object.getPrototypeOf(value);
   assert(prototype === Object.prototype || prototype === null, 'plain data holds no instances of classes');
-  // To spread and then replace is several times faster than to build it field by field.
+  // Spreading and then replacing fields is several times faster than building the object field by field.
   const fields: { [key: string]: unknown } = { ...value };
   for (const key in fields) {
     const field = fields[key];

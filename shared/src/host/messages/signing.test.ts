@@ -5,10 +5,10 @@ import type { Crypto } from '../index.js';
 import { Signing } from './signing.js';
 
 type Statement = Signed<number>;
-/** Messages are lists of statements. */
+/** A protocol whose messages are lists of statements. */
 const protocol: AnyProtocol = { ...toyProtocol, signed: { partsOf: (message) => message as Statement[] } };
 
-/** Signs with the key of `signer`, and writes down whom it is asked about. */
+/** Creates a signer for `self` that records whose signatures it verifies. */
 function signingOf(self: string, partsMax = 100) {
   const asked: string[] = [];
   const honest = honestCrypto(self);
@@ -34,7 +34,7 @@ function statement(signer: string, body: number): Statement {
   return { signer, instance: 'server', statement: 'number', body, signature: null };
 }
 
-/** The same statements as their signers' hosts would send them. */
+/** Signs the statements as their signers' runtimes would. */
 function sealed(statements: readonly Statement[]): Statement[] {
   return statements.map((each) => {
     let signed: unknown = null;
@@ -42,7 +42,7 @@ function sealed(statements: readonly Statement[]): Statement[] {
       signed = made;
     });
     const [made] = signed as Statement[];
-    if (made === undefined) throw new Error('what is honest can be signed');
+    if (made === undefined) throw new Error('signing produced no statement');
     return made;
   });
 }
@@ -51,20 +51,20 @@ const many = (count: number): Statement[] =>
   sealed(Array.from({ length: count }, (_, i) => statement(`n${i}`, i)));
 const forged = (signer: string): Statement => ({ ...statement(signer, 0), signature: Uint8Array.of(1) });
 
-describe('the check of a message with many signatures', () => {
-  it('looks at every one, the outermost first', () => {
+describe('verifying a message with many signatures', () => {
+  it('verifies every signature, the outermost first', () => {
     const { check, asked } = signingOf('me');
     expect(check(many(40))).toBe(true);
     expect(asked).toEqual(Array.from({ length: 40 }, (_, i) => `n${i}`));
   });
 
-  it('ends with the outermost where that does not hold', () => {
+  it('stops if the outermost signature is invalid', () => {
     const { check, asked } = signingOf('me');
     expect(check([forged('liar'), ...many(40)])).toBe(false);
     expect(asked).toEqual(['liar']);
   });
 
-  it('ends with the few that were asked for beside the first that does not hold', () => {
+  it('stops after the group that contains the first invalid signature', () => {
     const { check, asked } = signingOf('me');
     const [outer, ...inner] = many(90);
     if (outer === undefined) throw new Error('there are ninety');
@@ -72,7 +72,7 @@ describe('the check of a message with many signatures', () => {
     expect(asked).toHaveLength(17);
   });
 
-  it('does not begin where there are more than any honest message has', () => {
+  it('verifies nothing if the message has too many statements', () => {
     const { check, asked } = signingOf('me', 10);
     expect(check(many(11))).toBe(false);
     expect(asked).toEqual([]);
@@ -80,8 +80,8 @@ describe('the check of a message with many signatures', () => {
   });
 });
 
-describe('a message that leaves', () => {
-  it('needs this node’s signature where it has a statement of its own without one, and gets no other', () => {
+describe('signing an outgoing message', () => {
+  it("signs only this node's unsigned statements", () => {
     const { signing } = signingOf('me');
     const [mine] = sealed([statement('me', 1)]);
     const [own, others] = [statement('me', 2), statement('n1', 3)];
@@ -96,7 +96,7 @@ describe('a message that leaves', () => {
     expect(signed).toEqual([done, others, { ...own, signature: expect.any(Uint8Array) }]);
   });
 
-  it('is copied and signed once for all that it goes to, and its statement once for all messages', () => {
+  it('copies each message once and signs a shared statement once', () => {
     const waiting: (() => void)[] = [];
     const honest = honestCrypto('me');
     const crypto: Crypto = { ...honest, sign: (...args) => waiting.push(() => honest.sign(...args)) };
@@ -115,7 +115,7 @@ describe('a message that leaves', () => {
     expect([made[2] === made[0], made[3] === made[1], waiting.length]).toEqual([true, true, 1]);
   });
 
-  it('may be anything where it has no statements', () => {
+  it('passes through any value that has no statements', () => {
     const none = { ...protocol, signed: { partsOf: () => [] } };
     const options = { crypto: honestCrypto('me'), self: 'me', room: '', run: 'run1', partsMax: 9 };
     const signing = new Signing({ ...options, protocol: none });
@@ -125,8 +125,8 @@ describe('a message that leaves', () => {
   });
 });
 
-describe('a statement that comes again', () => {
-  it('is not checked again, whatever message it is in', () => {
+describe('a repeated statement', () => {
+  it('is verified only once, even in different messages', () => {
     const { check, asked } = signingOf('me');
     const [first, second, third] = many(3);
     if (first === undefined || second === undefined || third === undefined)
@@ -139,7 +139,7 @@ describe('a statement that comes again', () => {
     expect(asked).toEqual(['n0', 'n1', 'n2']);
   });
 
-  it('is not checked where this node has signed it itself', () => {
+  it('is not verified if this node signed it', () => {
     const { signing, check, asked } = signingOf('me');
     let signed: unknown = null;
     signing.sign([statement('me', 1)], (made) => {
@@ -149,7 +149,7 @@ describe('a statement that comes again', () => {
     expect(asked).toEqual([]);
   });
 
-  it('is another one when a word in it, or its signer, is another', () => {
+  it('is rejected if its body or signer has changed', () => {
     const { check } = signingOf('me');
     const [first] = many(1);
     if (first === undefined) throw new Error('there is one');
@@ -158,7 +158,7 @@ describe('a statement that comes again', () => {
     expect(check([{ ...first, signer: 'n1' }])).toBe(false);
   });
 
-  it('that did not hold does not hold the next time', () => {
+  it('is rejected again if it was invalid before', () => {
     const { check } = signingOf('me');
     expect([check([forged('n1')]), check([forged('n1')])]).toEqual([false, false]);
   });

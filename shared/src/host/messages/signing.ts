@@ -10,22 +10,28 @@ export type SigningOptions = {
   readonly room: string;
   readonly run: RunId;
   readonly protocol: AnyProtocol;
-  /** Statements in one message at most; beyond, it counts as forged. */
+  /** Maximum number of signed statements in a message. A message with more is treated as forged. */
   readonly partsMax: number;
 };
 
-/** Signatures of one message that are checked at once: browsers are slow where each waits alone, and a liar gets no more than these. */
+/**
+ * Number of a message's signatures that are verified concurrently. Verifying one at a time is slow in
+ * browsers, and the limit bounds the work that a Byzantine node can cause.
+ */
 const checksAtOnce = 16;
 
 type Part = Signed<unknown>;
 type SignatureDone = (signature: Uint8Array) => void;
 
-/** Signs the host's own statements inside messages on their way out, and checks all statements of those that come in. */
+/** Signs this node's statements in outgoing messages, and verifies all statements in incoming messages. */
 export class Signing {
   readonly #options: SigningOptions;
-  /** By the Process's own object, so that a statement sent to many is signed once. A list waits for its signature. */
+  /**
+   * Signatures by statement object, so that a statement sent to many peers is signed once. An array holds the
+   * callbacks waiting for a signature.
+   */
   readonly #signatures = new WeakMap<Part, Uint8Array | SignatureDone[]>();
-  /** By the Process's own message, so that one sent to many is copied once. */
+  /** Signed copies by message object, so that a message sent to many peers is copied once. */
   readonly #signed = new WeakMap<object, unknown>();
   readonly #checked = new CheckedStatements();
 
@@ -33,14 +39,15 @@ export class Signing {
     this.#options = options;
   }
 
-  /** True when the message carries a statement of this node without its signature. */
+  /** Returns whether the message contains an unsigned statement of this node. */
   needsSigning(message: unknown): boolean {
     return this.#partsOf(message).some((part) => this.#isOwnUnsigned(part));
   }
 
   /**
-   * Answers with a copy of the message in which this node's statements are signed, innermost first, since an outer one
-   * covers those inside it. The message itself is left as it is: it may be part of the Process's state.
+   * Calls `done` with a copy of the message in which this node's statements are signed. Inner statements are
+   * signed first, because outer signatures cover them. The original is not modified, as it may be part of the
+   * state of the `Process`.
    */
   sign(message: unknown, done: (signed: unknown) => void): void {
     const known = isObject(message) ? this.#signed.get(message) : undefined;
@@ -65,8 +72,8 @@ export class Signing {
   }
 
   /**
-   * How to check a message that came in; undefined when it carries no statements. Each signature has to be its signer's;
-   * who that must be is the protocol's to say.
+   * Returns a function that verifies an incoming message's signatures, or undefined if it has none. Whether
+   * the signers are the right nodes is left to the protocol.
    */
   check(message: unknown): ((done: (valid: boolean) => void) => void) | undefined {
     const { partsMax } = this.#options;
@@ -74,12 +81,15 @@ export class Signing {
     if (parts.length === 0) return undefined;
     return (done) => {
       if (parts.length > partsMax) return done(false);
-      // The outermost alone first: without it nobody has said the rest.
+      // Verify the outermost signature alone first, because the rest is worthless without it.
       this.#checkFrom(parts, 0, 1, done);
     };
   }
 
-  /** Checks so many from a place on, then the next ones; where one does not hold, it is the end. */
+  /**
+   * Verifies `count` statements starting at `at`, then the remaining ones in groups. Stops after a group with
+   * an invalid signature.
+   */
   #checkFrom(parts: readonly Part[], at: number, count: number, done: (valid: boolean) => void): void {
     const group = parts.slice(at, at + count);
     if (group.length === 0) return done(true);
@@ -126,7 +136,7 @@ export class Signing {
     const bytes = this.#bytesOf(copy);
     this.#options.crypto.sign(bytes, (signature) => {
       this.#signatures.set(original, signature);
-      // Others' certificates bring it back.
+      // Cache it, because other nodes' certificates will include this statement.
       this.#checked.add(bytes, signature);
       for (const answer of waiting) answer(signature);
     });

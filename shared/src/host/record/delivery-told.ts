@@ -4,16 +4,16 @@ import type { Delivery } from '../../core/index.js';
 import { previewMax, type TraceBody } from '../../trace/index.js';
 import { previewOf } from '../../wire/index.js';
 
-/** Enough to tell payloads apart on a screen. */
+/** Long enough to distinguish payloads on screen. */
 const digestBytes = 8;
 
-/** What the trace tells of a delivered broadcast: which, and of its payload the size, a digest and how it begins. */
+/** Builds the trace event for a delivered broadcast: its id, and its payload's size, digest and preview. */
 export function deliveryTold(
   { origin, incarnation, sequence, payload }: Delivery,
   isRecovered: boolean,
 ): Extract<TraceBody, { type: 'delivery' }> {
   const digest = bytesToHex(sha256(payload).subarray(0, digestBytes));
   const preview = previewOf(payload, previewMax);
-  const id = { origin, incarnation, sequence };
+  const id = { origin, originIncarnation: incarnation, sequence };
   return { type: 'delivery', ...id, bytes: payload.length, digest, preview, isRecovered };
 }

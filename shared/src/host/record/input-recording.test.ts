@@ -15,7 +15,7 @@ function nothing(why = 'nothing is recorded'): never {
   throw new Error(why);
 }
 
-/** A lab whose first node records, and that node's state as its Process has it now. */
+/** Creates a harness that records inputs, with accessors for the first node's current state and recording. */
 function recordingLab(eventsMax: number): {
   lab: Lab;
   state: () => unknown;
@@ -35,8 +35,8 @@ const commit = (index: number): ToyEffect => ({
   entries: [{ index, reign: 1, command: null }],
 });
 
-describe('the recording of inputs', () => {
-  it('run again gives the state of now, whatever happened and however little of it is kept', () => {
+describe('input recording', () => {
+  it('replays to the current state for any inputs and any limit', () => {
     const happening = fc.oneof(
       fc.record({ kind: fc.constant('say' as const), text: fc.string(), from: fc.constantFrom('a', 'b') }),
       fc.record({ kind: fc.constant('commit' as const) }),
@@ -69,7 +69,7 @@ describe('the recording of inputs', () => {
     );
   });
 
-  it('can be run again twice, and is not changed by what happens later', () => {
+  it('can be replayed twice and is not affected by later events', () => {
     const { lab, state, inputs } = recordingLab(10);
     lab.node(1).hear('a', { type: 'say', text: 'one' });
     const recording = inputs();
@@ -80,7 +80,7 @@ describe('the recording of inputs', () => {
     expect(state()).not.toEqual(then);
   });
 
-  it('keeps at least the newest half of its events', () => {
+  it('keeps at least half of the event limit, newest first', () => {
     const recorder = new InputRecorder({ eventsMax: 10, bytesMax }, noFrames);
     for (let now = 1; now <= 104; now++) recorder.record({ now }, { type: 'timeout', timer: 't', now }, null);
     const { state, events, end } = recorder.recording({ now: 105 }) ?? nothing();
@@ -91,7 +91,7 @@ describe('the recording of inputs', () => {
     expect(end).toEqual({ now: 105 });
   });
 
-  it('keeps no more bytes than its bound and an event, and at least half of that', () => {
+  it('stays between half the byte limit and the limit plus one event', () => {
     const recorder = new InputRecorder({ eventsMax: 1_000, bytesMax: 10_000 }, (frame) => frame[0]);
     const frame = new Uint8Array(700);
     const operation = new Uint8Array(400);
@@ -106,7 +106,7 @@ describe('the recording of inputs', () => {
     }
   });
 
-  it('weighs whatever can be large', () => {
+  it('counts the size of every kind of event that can be large', () => {
     const large = new Uint8Array(1_000);
     const now = 1;
     const events: ProcessEvent<unknown>[] = [
@@ -125,7 +125,7 @@ describe('the recording of inputs', () => {
     }
   });
 
-  it('weighs little what is small', () => {
+  it('counts small events as small', () => {
     const now = 1;
     const message = { text: 'abc', list: [1, null, true], none: undefined, bytes: new Uint8Array(40) };
     const recorder = new InputRecorder({ eventsMax: 100, bytesMax: 4_000 }, noFrames);
@@ -135,19 +135,19 @@ describe('the recording of inputs', () => {
     expect(recorder.recording({})?.events).toHaveLength(11);
   });
 
-  it('is off unless it is asked for', () => {
+  it('is off by default', () => {
     const lab = new Lab({ nodes: 1 }).start();
     expect(lab.node(1).host.inputs(labRun, 'server')).toBeNull();
   });
 
-  it('is of an instance that runs here, and of no other', () => {
+  it('is available only for running instances', () => {
     const { lab } = recordingLab(10);
     expect(lab.node(1).host.inputs(labRun, 'client')?.events[0]?.type).toBe('start');
     expect(lab.node(1).host.inputs(labRun, 'detector')).toBeNull();
     expect(lab.node(1).host.inputs('run2', 'server')).toBeNull();
   });
 
-  it('refuses bounds that hold nothing, and a state that is not plain data', () => {
+  it('rejects invalid limits and state that is not plain data', () => {
     expect(() => new InputRecorder({ eventsMax: 1, bytesMax }, noFrames)).toThrow(RangeError);
     expect(() => new InputRecorder({ eventsMax: 2, bytesMax: 0 }, noFrames)).toThrow(RangeError);
     const recorder = new InputRecorder({ eventsMax: 4, bytesMax }, noFrames);
@@ -161,7 +161,7 @@ describe('a recording of Raft', () => {
   const protocol = findProtocol('raft');
   if (protocol === null) throw new Error('raft is not in the registry');
 
-  it('run again has the same events and gives the same effects and state, to the byte, at every instance', () => {
+  it('replays to byte-identical events, effects and state on every instance', () => {
     const lab = new Lab({ nodes: 3, host: { recordInputs: { eventsMax: 150, bytesMax } } });
     for (const node of lab.nodes) {
       node.boot();

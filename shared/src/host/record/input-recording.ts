@@ -2,8 +2,8 @@ import type { Effect, NodeId, Process, ProcessEvent } from '../../core/index.js'
 import { copyPlain } from '../messages/plain-copy.js';
 
 /**
- * A Process's state, what happened to it since, and the state that it has come to: the same Process, handed the first two,
- * ends in the third, to the byte.
+ * A starting state of a `Process`, the events that followed, and the resulting state. Replaying the events
+ * reproduces `end` exactly.
  */
 export type InputRecording = {
   readonly state: unknown;
@@ -11,12 +11,12 @@ export type InputRecording = {
   readonly end: unknown;
 };
 
-/** How much of its inputs an instance keeps: at most so many events, and so many bytes and one event more. */
+/** Limits for an instance's input recording. The byte limit may be exceeded by one event. */
 export type InputLimits = { readonly eventsMax: number; readonly bytesMax: number };
 
 /**
- * A message is kept as the frame that it came in and decoded anew when somebody asks: bytes cost nothing to keep, no
- * Process changes them, and they say how much they take.
+ * A message recorded as its frame and decoded on demand. Frames need no copying, cannot be mutated by a
+ * `Process`, and have a known size.
  */
 type Framed = {
   readonly type: 'frame';
@@ -31,8 +31,9 @@ type Segment = {
 };
 
 /**
- * Records one Process's inputs whole, bounded; what is kept is at least the newest half of what the limits allow. Each
- * half begins with a copy of the state, so that the oldest can go when there is no more room.
+ * Records the most recent inputs of one `Process` in two segments, each starting with a copy of the state.
+ * When the newer segment is full the older one is discarded, so at least half of the limit is always
+ * available.
  */
 export class InputRecorder {
   readonly #limits: InputLimits;
@@ -40,19 +41,25 @@ export class InputRecorder {
   #older: Segment | null = null;
   #newer: Segment | null = null;
 
-  /** `eventsMax` is at least 2, `bytesMax` above 0; else throws `RangeError`. `decode` reads a frame's message. */
+  /**
+   * Throws a `RangeError` unless `maxEvents` is at least 2 and `maxBytes` is positive. `decode` extracts the
+   * message from a frame.
+   */
   constructor(limits: InputLimits, decode: (frame: Uint8Array) => unknown) {
     const { eventsMax, bytesMax } = limits;
     if (!Number.isSafeInteger(eventsMax) || eventsMax < 2 || !(bytesMax > 0)) {
       throw new RangeError(
-        `a recording of ${eventsMax} events in ${bytesMax} bytes: give 2 or more, or none`,
+        `cannot record ${eventsMax} events in ${bytesMax} bytes: allow at least 2 events and 1 byte, or turn recording off`,
       );
     }
     this.#limits = { eventsMax: Math.floor(eventsMax / 2), bytesMax: bytesMax / 2 };
     this.#decode = decode;
   }
 
-  /** To be called before each step, with the state before it; `frame` is what the event's message came in, if it did. */
+  /**
+   * Records an event. Call it before each step, with the state before that step. `frame` is the frame that
+   * carried the event's message, if any.
+   */
   record(state: unknown, event: ProcessEvent<unknown>, frame: Uint8Array | null): void {
     const segment = this.#room(state);
     if (frame === null || event.type !== 'deliver') {
@@ -64,7 +71,10 @@ export class InputRecorder {
     }
   }
 
-  /** What is recorded, from the oldest state there is up to `end`, the state of now; null before the first step. */
+  /**
+   * Returns the recording from the oldest saved state to the current state `end`, or null before the first
+   * step.
+   */
   recording(end: unknown): InputRecording | null {
     const first = this.#older ?? this.#newer;
     if (first === null) return null;
@@ -90,8 +100,8 @@ export class InputRecorder {
 }
 
 /**
- * Runs a recording again; answers with the state that the Process comes to, and tells the effects of each step. The
- * recording stays as it is.
+ * Replays a recording without modifying it and returns the resulting state. Calls `onStep` with the effects
+ * of each step.
  */
 export function replay<State, Message, Options>(
   process: Process<State, Message, Options>,
@@ -104,10 +114,10 @@ export function replay<State, Message, Options>(
   return state as State;
 }
 
-/** What an event takes beside what it says. */
+/** Approximate fixed size of an event, excluding its content. */
 const eventBytes = 64;
 
-/** About how many bytes an event takes. */
+/** Estimates the size of an event in bytes. */
 function eventWeight(event: ProcessEvent<unknown>): number {
   switch (event.type) {
     case 'start':
@@ -131,7 +141,7 @@ function eventWeight(event: ProcessEvent<unknown>): number {
   }
 }
 
-/** About how many bytes plain data takes. */
+/** Estimates the size of plain data in bytes. */
 function weight(value: unknown): number {
   if (typeof value === 'string') return value.length;
   if (typeof value !== 'object' || value === null) return 8;

@@ -3,34 +3,37 @@ import { wordsOf } from '../../store/index.js';
 import { decidedLengthMax, decidedMax } from '../../trace/index.js';
 import { previewOf, shortened } from '../../wire/index.js';
 
-/** More than are told: what opens a session, or keeps it, is an entry without words. */
+/** More items are stored than are shown, because entries that open or renew a session have no text. */
 const keptMax = 64;
 
-/** An entry's command, or the payload of a broadcast. */
+/** A log entry's command, or the payload of a broadcast. */
 type Kept = { readonly command: Uint8Array | null } | { readonly payload: Uint8Array };
 export type DecidedImage = readonly Kept[];
 
-/** The last words that a node decided. They are kept as they came, since most of them are never told. */
+/**
+ * The commands that a node committed or delivered most recently. They are stored undecoded, because most are
+ * never shown.
+ */
 export class LastDecided {
   #kept: readonly Kept[] = [];
-  /** They are asked for five times a second, and change seldom. */
+  /** Caches the texts, which are requested five times a second and rarely change. */
   #read: { readonly of: readonly Kept[]; readonly words: readonly string[] } | null = null;
 
-  /** Entries of a log, in its order. */
+  /** Adds committed log entries, in log order. */
   commit(entries: readonly { readonly command: Uint8Array | null }[]): void {
     this.#keep(entries.slice(-keptMax).map(({ command }) => ({ command })));
   }
 
-  /** A broadcast, or the one value that was chosen. */
+  /** Adds a delivered broadcast, or the value chosen by a single-decree protocol. */
   deliver({ payload }: Delivery): void {
     this.#keep([{ payload }]);
   }
 
-  /** The newest last. */
+  /** Returns the text of the latest commands, newest last. */
   words(): readonly string[] {
     if (this.#read?.of === this.#kept) return this.#read.words;
     const words: string[] = [];
-    // From the newest on: to read one takes as long as to apply it.
+    // Start from the newest, because decoding a command costs as much as applying it.
     for (let at = this.#kept.length - 1; at >= 0 && words.length < decidedMax; at -= 1) {
       const kept = this.#kept[at];
       const read = kept === undefined ? null : wordsIn(kept);

@@ -18,7 +18,7 @@ const proposal = (sequence: number, ...commands: readonly Uint8Array[]) => ({
   commands,
 });
 
-test('what a node has accepted is told once, in its order, and so is that it was nothing', () => {
+test('reports each accepted proposal once and in order, including empty ones', () => {
   const told = new ProposalsTold();
   told.add([proposal(1, said('tea'), said('pizza', 'n3')), proposal(2)]);
   const [first, second] = told.news();
@@ -30,7 +30,7 @@ test('what a node has accepted is told once, in its order, and so is that it was
   expect(told.news()).toEqual([]);
 });
 
-test('of many commands the first are told, of many proposals the newest, and none that have no words', () => {
+test('reports only the newest proposals and their first commands, and skips those without text', () => {
   const told = new ProposalsTold();
   told.add([proposal(1, encodeOpenSession('n2', 'a'))]);
   expect(told.news()).toEqual([]);

@@ -3,10 +3,10 @@ import { writtenIn } from '../../store/index.js';
 import { decidedLengthMax, proposedToldMax, type TraceBody } from '../../trace/index.js';
 import { shortened } from '../../wire/index.js';
 
-/** Of more that were accepted between two tellings, the newest are told. */
+/** Maximum number of proposals reported per flush. If more were accepted, the newest are reported. */
 const waitingMax = 8;
 
-/** What a node has to tell of what it has accepted and nobody has decided, in words. */
+/** Reports to the trace the commands that this node has accepted but that are not committed yet. */
 export class ProposalsTold {
   #waiting: readonly Proposal[] = [];
 
@@ -22,7 +22,10 @@ export class ProposalsTold {
     if (proposals.length > 0) this.#waiting = [...this.#waiting, ...proposals].slice(-waitingMax);
   }
 
-  /** What has not been told yet. Sessions that are opened have no words; that nothing at all was proposed is told, too. */
+  /**
+   * Returns `proposed` events for the pending proposals. Skips proposals that contain only commands without
+   * text, such as opening a session, but reports empty ones.
+   */
   news(): readonly Extract<TraceBody, { type: 'proposed' }>[] {
     const waiting = this.#waiting;
     this.#waiting = [];

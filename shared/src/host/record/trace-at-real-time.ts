@@ -1,15 +1,15 @@
 import type { HostOptions } from '../host.js';
 
-/** How often a live host tells what happens to it, and how much of that, while its lab runs at real time. */
+/** The trace flush interval and rate limits of a live runtime at normal speed. */
 export const traceAtRealTime = {
   /**
-   * Nobody can follow a message that takes a millisecond, and each batch takes time from the messages: it goes from every node to
-   * every other, through the same main threads.
+   * Viewers cannot follow millisecond messages anyway, and every batch competes with protocol traffic: it
+   * goes from each node to every other through the same main threads.
    */
   traceEveryMs: 200,
   /**
-   * So a node tells the class at most some hundred events a second that may be left out; beyond, the picture summarises. Each of
-   * them is decoded, checked and drawn by every tab of the room.
+   * Limits a node to about a hundred droppable events per second, beyond which the screen shows a summary.
+   * Every tab in the room decodes, validates and draws each event.
    */
   traceLimits: {
     eventsPerSecond: 120,

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { Lab, labRun } from '../../sim/testing/index.js';
 import { everything } from '../../trace/index.js';
 
-/** Of what may be left out, ten and no more. */
+/** Allows ten droppable events in total. */
 const tenAtOnce = { ...everything, eventsBurst: 10, eventsPerSecond: 0 };
 
-describe('what the host tells of itself', () => {
-  it('is numbered without holes from the first event of its life, and in the order in which it happened', () => {
+describe('runtime tracing', () => {
+  it("numbers an incarnation's events consecutively and in time order", () => {
     const lab = new Lab({ nodes: 2 }).start();
     for (let i = 0; i < 20; i++) lab.node(1).say(lab.node(2), `${i}`);
     lab.run(100);
@@ -16,7 +16,7 @@ describe('what the host tells of itself', () => {
     expect(new Set(trace.map(({ life }) => life))).toEqual(new Set([1]));
   });
 
-  it('joins a message where it was sent with where it was delivered, and the second has the later clock', () => {
+  it('gives the sent and delivered events the same message id and increasing Lamport clocks', () => {
     const lab = new Lab({ nodes: 2 }).start();
     lab.node(1).say(lab.node(2), 'a');
     lab.run(50);
@@ -33,7 +33,7 @@ describe('what the host tells of itself', () => {
     expect(delivered?.clock).toBeGreaterThan(sent?.clock ?? Number.POSITIVE_INFINITY);
   });
 
-  it('never uses the id of a message twice, over instances, runs and lives', () => {
+  it('never reuses a message id across instances, runs or incarnations', () => {
     const lab = new Lab({ nodes: 2 }).start();
     const node = lab.node(1);
     const send = { type: 'send', to: 'n2', message: { type: 'say', text: 'x' } } as const;
@@ -54,7 +54,7 @@ describe('what the host tells of itself', () => {
     expect(new Set(ids).size).toBe(4);
   });
 
-  it('says when an instance starts, whether from an empty disk or an old one, and when it stops', () => {
+  it('traces when an instance starts, whether it recovered, and when it stops', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const node = lab.node(1);
     node.do([{ type: 'persist', write: 1, ops: [{ kind: 'set', key: 'k', value: 1 }] }]);
@@ -67,7 +67,7 @@ describe('what the host tells of itself', () => {
     expect(node.traced('stopped').map(({ instance }) => instance)).toEqual(['server', 'client']);
   });
 
-  it('tells a change of role once, when it happens', () => {
+  it('traces a role change once, at the time it happens', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const node = lab.node(1);
     node.trace = [];
@@ -77,7 +77,7 @@ describe('what the host tells of itself', () => {
     expect(node.traced('role')).toMatchObject([{ role: 'leader', reign: 1, leader: null, atMs }]);
   });
 
-  it('brings every batch to an end with the state that each instance has come to, timers included', () => {
+  it("ends each batch with every instance's current state and timers", () => {
     const lab = new Lab({ nodes: 1 }).start();
     const node = lab.node(1);
     const setAtMs = lab.scheduler.nowMs;
@@ -90,7 +90,7 @@ describe('what the host tells of itself', () => {
     });
   });
 
-  it('gives its whole state in a keyframe', () => {
+  it('includes the complete visible state in a keyframe', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const node = lab.node(1);
     node.do([
@@ -110,7 +110,7 @@ describe('what the host tells of itself', () => {
     expect(node.traced('pace').at(-1)).toMatchObject({ pace: 1 / 2, paused: true, run: labRun });
   });
 
-  it('tells the pace of a run that begins in slow motion, since no change of it comes later', () => {
+  it('traces the speed of a run that starts in slow motion', () => {
     const lab = new Lab({ nodes: 1 });
     const node = lab.node(1);
     node.boot();
@@ -120,7 +120,7 @@ describe('what the host tells of itself', () => {
     expect(node.traced('pace')).toMatchObject([{ pace: 1 / 20, paused: false, run: labRun }]);
   });
 
-  it('counts what it left out when it is too busy, and still tells what was applied', () => {
+  it('counts events dropped by the rate limit and still traces every applied entry', () => {
     const lab = new Lab({ nodes: 1, host: { traceLimits: tenAtOnce } }).start();
     const node = lab.node(1);
     node.trace = [];
@@ -135,7 +135,7 @@ describe('what the host tells of itself', () => {
     expect(node.traced('delivered')).toHaveLength(10);
   });
 
-  it('never leaves out a note that the protocol says can prove a broken rule', () => {
+  it('never drops a note that the protocol marks as proof of a violation', () => {
     const lab = new Lab({ nodes: 1, host: { traceLimits: tenAtOnce } }).start();
     const node = lab.node(1);
     for (let i = 0; i < 40; i++) {
@@ -152,7 +152,7 @@ describe('what the host tells of itself', () => {
     expect(node.traced('note').length).toBeLessThan(80);
   });
 
-  it('goes on handing on what did not fit into one batch, though nothing more happens', () => {
+  it('keeps flushing events that did not fit into one batch while idle', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const node = lab.node(1);
     for (let i = 0; i < 3_000; i++) node.do([{ type: 'note', code: 'a-vote', data: { i } }]);
@@ -162,7 +162,7 @@ describe('what the host tells of itself', () => {
     );
   });
 
-  it('says why it crashed, last of all, in every run that it ends', () => {
+  it('traces the crash reason as the last event of every run', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.startRun(lab.node(1), { run: 'run2' });
     lab.run(20);
@@ -174,7 +174,7 @@ describe('what the host tells of itself', () => {
     ]);
   });
 
-  it('is silent where nobody reads it', () => {
+  it('traces nothing when tracing is off', () => {
     const lab = new Lab({ nodes: 2, host: { onTrace: null } }).start();
     lab.node(1).say(lab.node(2), 'a');
     lab.node(1).host.keyframe();
@@ -183,7 +183,7 @@ describe('what the host tells of itself', () => {
     expect(lab.node(1).trace).toEqual([]);
   });
 
-  it('shows notes, writes and timers of the Process', () => {
+  it('traces the notes, writes and timers of a process', () => {
     const lab = new Lab({ nodes: 1 }).start();
     lab.node(1).do([
       { type: 'note', code: 'a-note', data: { why: 1 } },

@@ -12,8 +12,8 @@ const put = (value: string, client = 'n2'): Uint8Array =>
     operation: encodeOperation({ op: 'put', path: '/lunch', value }),
   });
 
-describe('new entries in words', () => {
-  it('are told once, with whose they are, also where they are decided later', () => {
+describe('CommandReporter', () => {
+  it('reports an entry once with its author, and again only under another epoch', () => {
     const told = new WordsTold();
     const tea = { index: 4, reign: 2, command: put('tea') };
     told.add([tea]);
@@ -24,7 +24,7 @@ describe('new entries in words', () => {
     expect(told.news()?.entries).toHaveLength(1);
   });
 
-  it('are the newest of many at once, and none that have no words', () => {
+  it('reports only the newest entries of a burst and skips those without text', () => {
     const told = new WordsTold();
     told.add([{ index: 1, reign: 1, command: encodeOpenSession('n2', 'a') }]);
     const watch = encodeOperation({ op: 'watch', path: '/lunch', of: 'value' });

@@ -3,12 +3,18 @@ import { writtenIn } from '../../store/index.js';
 import { decidedLengthMax, type TraceBody, wordsToldMax } from '../../trace/index.js';
 import { shortened } from '../../wire/index.js';
 
-/** Places whose words were told last: what a leader has written it need not tell again once it is decided. */
+/**
+ * Number of recently reported log positions to remember, so that an entry reported when written is not
+ * reported again when committed.
+ */
 const rememberedMax = 4 * wordsToldMax;
 
 export type WordsImage = { readonly waiting: readonly WrittenEntry[]; readonly told: readonly string[] };
 
-/** What a node has to tell of new entries, in words. They are kept as they came: of many at once only the newest are read. */
+/**
+ * Reports the text of new log entries to the trace. Entries are buffered undecoded, because only the newest
+ * of a burst are reported.
+ */
 export class WordsTold {
   #waiting: WrittenEntry[] = [];
   readonly #told = new Set<string>();
@@ -26,7 +32,7 @@ export class WordsTold {
     this.#waiting = [...this.#waiting, ...entries].slice(-wordsToldMax);
   }
 
-  /** What has not been told yet; null where nothing of that has words. */
+  /** Returns a `written` event for the entries not yet reported, or null if none of them has text. */
   news(): Extract<TraceBody, { type: 'written' }> | null {
     const waiting = this.#waiting;
     if (waiting.length === 0) return null;

@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 
-/** What a protocol that proves snapshots to others knows one by: SHA-256 of its bytes, in hexadecimal. */
+/** Returns the SHA-256 hash of a snapshot in hexadecimal, for protocols that certify snapshots. */
 export function snapshotDigest(snapshot: Uint8Array): string {
   return bytesToHex(sha256(snapshot));
 }

@@ -37,7 +37,7 @@ const setFaults = (node: LabNode, ...faults: readonly FaultInput[]): void =>
     faults.map((fault, i) => ({ id: `f${i}`, fault: parseFault(fault) })),
   );
 
-/** Three nodes, the first of which holds a small snapshot, and all frames of its transfers. */
+/** Creates three nodes, the first with a small snapshot, and records all transfer frames. */
 function labWith(options: Partial<LabOptions> = {}, protocol: AnyProtocol = toyProtocol) {
   const frames: Exclude<Frame, { kind: 'message' }>[] = [];
   const lab = new Lab({
@@ -59,8 +59,8 @@ function labWith(options: Partial<LabOptions> = {}, protocol: AnyProtocol = toyP
   return { lab, frames, chunks: () => frames.filter((frame) => frame.kind === 'snapshotChunk') };
 }
 
-describe('snapshots that are sent', () => {
-  it('go to several nodes at once, and each is told of at both ends', () => {
+describe('sending snapshots', () => {
+  it('sends to several nodes at once and traces each transfer at both ends', () => {
     const { lab } = labWith();
     lab.node(1).do([sendTo('n2'), sendTo('n3')]);
     lab.run(50);
@@ -77,7 +77,7 @@ describe('snapshots that are sent', () => {
     expect(told(2)).toEqual(['receiving n1 true']);
   });
 
-  it('are told of where they are installed, and where they are not what they should be', () => {
+  it('traces whether the receiver installed or rejected the snapshot', () => {
     const { lab } = labWith();
     const install = (index: number): ToyMessage => ({
       type: 'do',
@@ -91,14 +91,14 @@ describe('snapshots that are sent', () => {
       expect(lab.node(node).traced('snapshot').at(-1)?.bytes).toBe(lab.node(1).traced('snapshot')[0]?.bytes);
   });
 
-  it('go on under their number when the same one is sent again to the same node', () => {
+  it('reuses the transfer number when the same snapshot is resent to the same node', () => {
     const { lab, chunks } = labWith();
     lab.node(1).do([sendTo('n2'), sendTo('n2'), sendTo('n3')]);
     const [first, again, other] = chunks().map(({ transfer }) => transfer);
     expect([again === first, other === first]).toEqual([true, false]);
   });
 
-  it('are repeated no more once their run has stopped', () => {
+  it('stops retransmitting when the run stops', () => {
     const { lab, chunks } = labWith({ passes: () => false });
     const before = chunks().length;
     lab.node(1).do([sendTo('n2')]);
@@ -108,7 +108,7 @@ describe('snapshots that are sent', () => {
     expect(lab.node(1).traced('snapshot').at(-1)?.phase).toBe('sending');
   });
 
-  it('wait for the signature of their announcement, and for a pause, and never leave a stopped run', () => {
+  it("waits for the announcement's signature and for a pause to end, and sends nothing after a stop", () => {
     const crypto: LabOptions['crypto'] = (node, scheduler) => {
       const honest = honestCrypto(node);
       return { ...honest, sign: (...args) => void scheduler.schedule(10, () => honest.sign(...args)) };
@@ -128,7 +128,7 @@ describe('snapshots that are sent', () => {
     expect(chunks()).toHaveLength(1);
   });
 
-  it('end by the word of their receiver alone', () => {
+  it('ignores acknowledgements from other nodes or for other transfers', () => {
     const { lab, chunks } = labWith();
     setFaults(lab.node(2), { kind: 'delay', from: 'n1', to: 'n2', ms: 500 });
     lab.node(1).do([sendTo('n2')]);
@@ -142,7 +142,7 @@ describe('snapshots that are sent', () => {
   });
 });
 
-describe('snapshots that come in', () => {
+describe('receiving snapshots', () => {
   const chunk = {
     kind: 'snapshotChunk',
     run: labRun,
@@ -154,7 +154,7 @@ describe('snapshots that come in', () => {
     announcement: hello,
   } as const;
 
-  it('are lost on a link that is cut, though that ends before they would have been read', () => {
+  it('drops waiting chunks when their link is cut, even if it heals before they are due', () => {
     const { lab } = labWith();
     lab.node(2).host.setPace(1, true);
     lab.node(1).do([sendTo('n2')]);
@@ -169,7 +169,7 @@ describe('snapshots that come in', () => {
     expect(arrived(lab.node(2))).toEqual(['n3', 'n1']);
   });
 
-  it('are not answered while a cut lasts', () => {
+  it('does not acknowledge chunks on a cut link', () => {
     const { lab, frames } = labWith();
     setFaults(lab.node(2), { kind: 'cut', from: 'n3', to: 'n2' });
     lab.node(2).receive('n3', encodeFrame(chunk));
@@ -177,7 +177,7 @@ describe('snapshots that come in', () => {
     expect(frames).toEqual([]);
   });
 
-  it('leave their room when a cut takes them whole, or their announcement is forged', () => {
+  it('frees the slot when a complete snapshot is dropped by a cut or has a forged announcement', () => {
     const { lab, frames } = labWith();
     const node = lab.node(2);
     const acknowledged = () =>
@@ -197,7 +197,7 @@ describe('snapshots that come in', () => {
     expect([arrived(node), node.traced('lost'), node.failures]).toEqual([['n1'], [], []]);
   });
 
-  it('are announced in the words that the protocol has read', () => {
+  it('delivers the announcement as parsed by the protocol', () => {
     const parseMessage = (body: unknown): ToyMessage => {
       const message = toyProtocol.parseMessage(body, 'server');
       return message.type === 'say' ? { ...message, text: message.text.toUpperCase() } : message;
@@ -208,7 +208,7 @@ describe('snapshots that come in', () => {
     expect(lab.node(2).texts()).toEqual(['A SNAPSHOT']);
   });
 
-  it('fill no more than half of the room for their frames from one node, while the lab stands still', () => {
+  it('limits one sender to half of the frame buffer while paused', () => {
     const { lab, frames } = labWith();
     lab.node(2).host.setPace(1, true);
     for (let i = 0; i < bulkFramesMax; i++)
@@ -218,7 +218,7 @@ describe('snapshots that come in', () => {
     expect(frames).toHaveLength(bulkFramesMax / 2);
   });
 
-  it('are not for an instance that has not started: their sender repeats them', () => {
+  it('ignores chunks for an instance that has not started', () => {
     const { lab, frames } = labWith();
     lab.startRun(lab.node(2));
     lab.node(2).receive('n3', encodeFrame(chunk));

@@ -33,10 +33,10 @@ import {
   SnapshotSending,
 } from './snapshot-transfer.js';
 
-/** A frame of a snapshot's transfer. */
+/** A chunk or acknowledgement of a snapshot transfer. */
 export type BulkFrame = Extract<Frame, { kind: 'snapshotChunk' | 'snapshotAck' }>;
 type ChunkFrame = Extract<BulkFrame, { kind: 'snapshotChunk' }>;
-/** A snapshot for another node, with the message that announces it there. */
+/** A snapshot to be sent to another node, with the message that announces it. */
 export type Parcel = {
   readonly name: InstanceName;
   readonly to: NodeId;
@@ -44,10 +44,10 @@ export type Parcel = {
   readonly snapshot: HeldSnapshot;
 };
 type Outgoing = { readonly parcel: Parcel; readonly sending: SnapshotSending };
-/** A transfer that came to no end: the receiver may still have what it got of it. */
+/** A transfer that did not complete. The receiver may still hold part of it. */
 type Unfinished = { readonly transfer: number; readonly serial: number };
 
-/** A snapshot that has come in whole, with the message that announced it. */
+/** A completely received snapshot, with the message that announced it. */
 export type ArrivedSnapshot = { readonly message: unknown; readonly data: Uint8Array };
 
 export type ExchangeImage = {
@@ -55,13 +55,13 @@ export type ExchangeImage = {
   readonly receivers: readonly (readonly [name: InstanceName, receiver: ReceiverImage])[];
   readonly transfers: readonly (readonly [transfer: number, parcel: Parcel, sending: SendingImage])[];
   readonly unfinished: readonly (readonly [key: string, unfinished: Unfinished])[];
-  /** What is to be sent once the lab goes on. */
+  /** Transfers that start when the cluster resumes. */
   readonly waiting: readonly (readonly [parcel: Parcel, at: Place])[];
   readonly nextTransfer: number;
   readonly forgets: Place | null;
 };
 
-/** What snapshots' transfers need of the run around them. */
+/** The services that a `SnapshotExchange` needs from its run. */
 export type SnapshotExchangeContext = {
   readonly host: HostContext;
   readonly spec: RunSpec;
@@ -69,25 +69,28 @@ export type SnapshotExchangeContext = {
   readonly signing: Signing;
   readonly instance: (name: InstanceName) => Instance | undefined;
   readonly trace: (name: InstanceName, body: TraceBody) => void;
-  /** What slow motion adds to a way that takes so long, in lab ms. */
+  /** Returns the part of `fullMs` that slow motion adds as transit time, in cluster ms. */
   readonly transitMs: (fullMs: number) => number;
-  /** Puts a whole snapshot among the messages of its sender; false where it finds no room. */
+  /** Queues a complete snapshot behind its sender's messages. Returns false if the inbox is full. */
   readonly onArrive: (name: InstanceName, from: NodeId, snapshot: ArrivedSnapshot) => boolean;
 };
 
-/** The snapshots that one run's instances send and receive, in chunks, beside the messages. */
+/** Sends and receives the snapshots of one run's instances in chunks, separately from protocol messages. */
 export class SnapshotExchange {
   readonly #context: SnapshotExchangeContext;
-  /** What transfers are made of, on its way in; the announcement has been parsed. */
+  /** Incoming chunks and acknowledgements, with announcements already parsed. */
   readonly #inbox: Inbox<BulkFrame>;
   readonly #receivers = new Map<InstanceName, SnapshotReceiver>();
   readonly #transfers = new Map<number, Outgoing>();
-  /** The last one to each node, by instance and node. */
+  /** The last unfinished transfer, by instance and receiver. */
   readonly #unfinished = new Map<string, Unfinished>();
-  /** Begins elsewhere in each life: a receiver must not take a new transfer for the one it had before a restart. */
+  /**
+   * Starts at a different value in each incarnation, so that a receiver cannot mistake a new transfer for one
+   * from before a restart.
+   */
   #nextTransfer: number;
   #forgetting: Cancel | null = null;
-  /** Signed while the lab stands still. */
+  /** Transfers whose announcement was signed while the cluster was paused. */
   readonly #waiting = new Map<Parcel, Cancel>();
   #closed = false;
 
@@ -101,13 +104,13 @@ export class SnapshotExchange {
       { messages: bulkFramesMax, bytes: bulkBytesMax },
       {
         deliver: (from, frame) => this.#deliver(from, frame),
-        // Nothing in these frames is signed but the announcement, which is checked with the whole snapshot.
+        // Only the announcement is signed, and it is verified when the snapshot is complete.
         refuse: () => undefined,
       },
     );
   }
 
-  /** Begins to send a snapshot, in place of an older one that is still on its way to the same instance there. */
+  /** Starts sending a snapshot, replacing any transfer in progress to the same instance on that node. */
   send(name: InstanceName, to: NodeId, message: unknown, snapshot: HeldSnapshot): void {
     const { host, signing } = this.#context;
     signing.sign(message, (announcement) => {
@@ -155,38 +158,41 @@ export class SnapshotExchange {
   }
 
   /**
-   * Takes a frame of so many bytes. Throws what the protocol's `parseMessage` throws. Pause, slow motion and delays hold
-   * it as they hold messages, but no frame is delayed for longer than its sender waits before it repeats it: else a delay
-   * above all its retries would stop every snapshot for good.
+   * Queues a received frame. Propagates errors from the protocol's `parseMessage`. Pause, slow motion and
+   * delay faults apply as for messages, but the injected delay is capped at the retry interval. Otherwise a
+   * delay longer than all retries would block snapshots permanently.
    */
   receive(from: NodeId, frame: BulkFrame, bytes: number): void {
     const { links, transitMs } = this.#context;
     const parsed = this.#parse(frame);
     const delayMs = Math.min(links.delay(from).delayMs, snapshotRetryMs);
-    // One that finds no room is repeated later.
+    // If the inbox is full, the sender retransmits later.
     this.#inbox.add(from, parsed, bytes, delayMs + transitMs(slowMotionBulkTransitMs));
   }
 
   #parse(frame: Frame): BulkFrame {
-    assert(frame.kind === 'snapshotChunk' || frame.kind === 'snapshotAck', 'it is part of a transfer');
+    assert(frame.kind === 'snapshotChunk' || frame.kind === 'snapshotAck', 'the frame belongs to a snapshot transfer');
     if (frame.kind === 'snapshotAck') return frame;
     const { protocol } = this.#context.spec;
     const announcement = frame.offset === 0 ? protocol.parseMessage(frame.announcement, frame.to) : null;
     return { ...frame, announcement };
   }
 
-  /** A snapshot no longer waits among the messages: it was delivered, or lost there. */
+  /** Called when a complete snapshot leaves the message inbox, whether delivered or dropped. */
   left(name: InstanceName, from: NodeId): void {
     this.#receivers.get(name)?.delivered(from);
   }
 
-  /** Faults have changed: what is under way on a link that is cut now is lost. */
+  /** Drops the waiting frames on links that are now cut. */
   cut(): void {
     const { host, links } = this.#context;
     for (const peer of this.#inbox.senders()) if (links.isCut(peer, host.self)) this.#inbox.drop(peer);
   }
 
-  /** The link to this peer is gone; what it had begun to send is kept for a while, in case that it goes on. */
+  /**
+   * Handles the loss of a link. A partial snapshot from that peer is kept for a while, so that the transfer
+   * can resume.
+   */
   peerDown(peer: NodeId): void {
     this.#inbox.drop(peer);
     for (const receiver of this.#receivers.values()) receiver.cutOff(peer);
@@ -200,8 +206,9 @@ export class SnapshotExchange {
   }
 
   /**
-   * The receiver keeps one transfer of each sender, so a newer one takes the place of the older here, too. The same snapshot
-   * goes under the same number until it has arrived: the receiver answers the first chunk with where it stands.
+   * Starts a transfer and cancels any older one to the same receiver, which keeps only one per sender.
+   * Resending the same snapshot reuses the transfer number, so the receiver answers the first chunk with the
+   * offset to resume from.
    */
   #begin(parcel: Parcel): void {
     const { name, to, snapshot } = parcel;
@@ -225,7 +232,7 @@ export class SnapshotExchange {
     if (!this.#closed) this.#begin(parcel);
   }
 
-  /** Begins a transfer, or goes on with one. */
+  /** Starts a transfer, or resumes one from a checkpoint. */
   #transfer(transfer: number, parcel: Parcel, image: SendingImage | null = null): void {
     const { host, spec } = this.#context;
     const { name, to, announcement, snapshot } = parcel;
@@ -275,7 +282,7 @@ export class SnapshotExchange {
     if (!onArrive(frame.to, from, { message, data })) receiver.delivered(from);
   }
 
-  /** What its sender has given up is let go, whether or not anything else comes. */
+  /** Schedules the removal of abandoned transfers, even if no further frame arrives. */
   #forgetLater(): void {
     const { clock } = this.#context.host;
     this.#forgetting ??= clock.schedule(snapshotAbandonedMs, () => this.#forget());
@@ -293,7 +300,7 @@ export class SnapshotExchange {
     if (receiver === undefined) {
       const { spec, instance } = this.#context;
       const { protocol, voters, options } = spec;
-      // As many as may lie can fill a room each, and one is still free.
+      // Keep one slot free even if every Byzantine node occupies one.
       const liars = protocol.bears.liars?.(voters.length, options) ?? 0;
       const votes = (node: NodeId): boolean => (instance(name)?.observe().voters ?? voters).includes(node);
       receiver = new SnapshotReceiver(Math.max(snapshotRoomsMin, liars + 1), votes);
@@ -302,7 +309,7 @@ export class SnapshotExchange {
     return receiver;
   }
 
-  /** Chunks and their acknowledgements meet the lab's faults too, unseen: each is one of many. */
+  /** Sends a frame subject to injected faults. These frames are too numerous to trace. */
   #transmit(to: NodeId, frame: BulkFrame): void {
     const { host, links } = this.#context;
     const { copies } = links.depart(to);
@@ -311,7 +318,7 @@ export class SnapshotExchange {
   }
 }
 
-/** A receiver keeps one transfer of each sender. */
+/** Identifies a destination, to which only one transfer runs at a time. */
 function keyOf({ name, to }: Parcel): string {
   return `${name} ${to}`;
 }

@@ -15,8 +15,8 @@ import { SnapshotReceiver, SnapshotSending } from './snapshot-transfer.js';
 type Chunk = Extract<Frame, { kind: 'snapshotChunk' }>;
 const address = { run: 'run1', to: 'server' } as const;
 
-describe('a snapshot that is sent', () => {
-  /** Two chunks and a byte, on their way; the offsets that have left, and how it ended. */
+describe('SnapshotSender', () => {
+  /** Starts sending two chunks plus one byte, and records the chunks sent and the result. */
   function sending(size = 2 * snapshotChunkBytes + 1) {
     const scheduler = new Scheduler();
     const chunks: Chunk[] = [];
@@ -40,7 +40,7 @@ describe('a snapshot that is sent', () => {
     return { transfer, chunks, ends, acknowledge, run, offsets: () => chunks.map(({ offset }) => offset) };
   }
 
-  it('goes a chunk at a time, the first with its announcement, and is done once all of it is there', () => {
+  it('sends one chunk at a time, the first with the announcement, and finishes on the last acknowledgement', () => {
     const { chunks, ends, acknowledge, run } = sending();
     for (const received of [1, 2]) acknowledge(received * snapshotChunkBytes);
     expect(chunks.map(({ offset, data, announcement }) => [offset, data.length, announcement])).toEqual([
@@ -54,7 +54,7 @@ describe('a snapshot that is sent', () => {
     expect([chunks.length, ends]).toEqual([3, [true]]);
   });
 
-  it('says nothing to a word that tells nothing new, or of more than there is', () => {
+  it('ignores acknowledgements that show no progress or exceed the size', () => {
     const { acknowledge, offsets } = sending();
     acknowledge(0);
     acknowledge(snapshotChunkBytes);
@@ -63,14 +63,14 @@ describe('a snapshot that is sent', () => {
     expect(offsets()).toEqual([0, snapshotChunkBytes]);
   });
 
-  it('ends where the receiver takes none of it', () => {
+  it('fails when the receiver rejects the transfer', () => {
     const { ends, acknowledge, run, offsets } = sending();
     acknowledge(0, false);
     run(90 * snapshotRetryMs);
     expect([ends, offsets()]).toEqual([[false], [0]]);
   });
 
-  it('repeats a chunk that nobody answers, so often, and anew after each that was', () => {
+  it('retries an unacknowledged chunk up to the limit, which resets on progress', () => {
     const { ends, acknowledge, run, offsets } = sending();
     run(snapshotRetryMs - 1);
     expect(offsets()).toEqual([0]);
@@ -84,7 +84,7 @@ describe('a snapshot that is sent', () => {
     expect([ends, offsets().length]).toEqual([[false], 2 * (snapshotRetriesMax + 1)]);
   });
 
-  it('begins anew where the receiver has lost it, and not for ever', () => {
+  it('restarts a limited number of times when the receiver has lost the transfer', () => {
     const { ends, acknowledge, offsets } = sending();
     for (let i = 0; i <= snapshotRetriesMax; i++) {
       expect(ends).toEqual([]);
@@ -95,7 +95,7 @@ describe('a snapshot that is sent', () => {
     expect(offsets().filter((offset) => offset === 0)).toHaveLength(1 + snapshotRetriesMax);
   });
 
-  it('is silent once another takes its place', () => {
+  it('sends nothing after it is closed', () => {
     const { transfer, ends, run, offsets } = sending();
     transfer.close();
     run(90 * snapshotRetryMs);
@@ -103,9 +103,12 @@ describe('a snapshot that is sent', () => {
   });
 });
 
-describe('snapshots that are received', () => {
+describe('SnapshotReceiver', () => {
   const size = 2 * snapshotChunkBytes + 1;
-  /** The chunk at this offset of two chunks and a byte, each byte of which is the number of its chunk. */
+  /**
+   * Returns the chunk at `offset` of a snapshot of two chunks plus one byte. Each byte holds its chunk's
+   * number.
+   */
   const chunk = (offset: number, fields: Partial<Chunk> = {}): Chunk => ({
     kind: 'snapshotChunk',
     ...address,
@@ -117,14 +120,14 @@ describe('snapshots that are received', () => {
     ...fields,
   });
   const small = (transfer: number): Chunk => chunk(0, { transfer, total: 1, data: Uint8Array.of(1) });
-  /** How far the receiver stands, or null where it takes nothing. */
+  /** Returns the number of bytes acknowledged, or null if the chunk is rejected. */
   const received = (receiver: SnapshotReceiver, from: string, frame: Chunk, nowMs = 0): number | null => {
     const { ack } = receiver.take(from, frame, nowMs);
     return ack.ok ? ack.received : null;
   };
   const voters = (node: string): boolean => node.startsWith('v');
 
-  it('are put together in order: what comes twice or too early is answered with where to go on', () => {
+  it('reassembles chunks in order and answers duplicate or early ones with the expected offset', () => {
     const receiver = new SnapshotReceiver(1, voters);
     const [second, third] = [snapshotChunkBytes, 2 * snapshotChunkBytes];
     expect([0, 0, third, second].map((offset) => received(receiver, 'v1', chunk(offset)))).toEqual([
@@ -139,25 +142,25 @@ describe('snapshots that are received', () => {
     expect(receiver.take('v1', chunk(third), 0).whole).toBeNull();
   });
 
-  it('have the announcement that came last', () => {
+  it('uses the latest announcement', () => {
     const receiver = new SnapshotReceiver(1, voters);
     for (const announcement of ['older', 'newer']) receiver.take('v1', chunk(0, { announcement }), 0);
     receiver.take('v1', chunk(snapshotChunkBytes), 0);
     expect(receiver.take('v1', chunk(2 * snapshotChunkBytes), 0).whole?.announcement).toBe('newer');
   });
 
-  it('keep their size, and are no larger than a store makes them', () => {
+  it('rejects an oversized snapshot and a chunk that changes the total size', () => {
     const receiver = new SnapshotReceiver(9, voters);
     expect(received(receiver, 'v1', chunk(0, { total: snapshotBytesMax }))).toBe(snapshotChunkBytes);
     expect(received(receiver, 'v2', chunk(0, { total: snapshotBytesMax + 1 }))).toBeNull();
     expect(received(receiver, 'v1', chunk(snapshotChunkBytes))).toBeNull();
   });
 
-  it('are forgotten when nothing new has come of them for as long as their senders are patient', () => {
+  it('discards a transfer without progress after a timeout, which is longer if its link is down', () => {
     const at = (nowMs: number, ...isCutOff: readonly true[]): number | null => {
       const receiver = new SnapshotReceiver(1, voters);
       receiver.take('v1', chunk(0), 1_000);
-      // What comes again is no sign that it goes on.
+      // A duplicate chunk does not count as progress.
       receiver.take('v1', chunk(0), 2_000);
       if (isCutOff.length > 0) receiver.cutOff('v1');
       return received(receiver, 'v1', chunk(snapshotChunkBytes), 1_000 + nowMs);
@@ -166,7 +169,7 @@ describe('snapshots that are received', () => {
     expect([at(snapshotKeptMs - 1, true), at(snapshotKeptMs, true)]).toEqual([2 * snapshotChunkBytes, 0]);
   });
 
-  it('wait for as long as it takes until they are delivered, and their sender’s next one with them', () => {
+  it("keeps a complete snapshot until it is delivered and defers the sender's next one", () => {
     const receiver = new SnapshotReceiver(1, voters);
     expect(receiver.take('v1', small(1), 0).whole).not.toBeNull();
     expect(receiver.forgetSilent(9 * snapshotKeptMs)).toBe(true);
@@ -179,7 +182,7 @@ describe('snapshots that are received', () => {
     expect(receiver.forgetSilent(snapshotAbandonedMs)).toBe(false);
   });
 
-  it('take no room before their first chunk, and give it to nobody while they wait, though cut off', () => {
+  it('reserves a slot only on the first chunk and never evicts a complete snapshot', () => {
     const receiver = new SnapshotReceiver(1, voters);
     expect(received(receiver, 'v1', chunk(snapshotChunkBytes))).toBe(0);
     expect(received(receiver, 'v2', small(1))).toBe(1);
@@ -187,7 +190,7 @@ describe('snapshots that are received', () => {
     expect(received(receiver, 'v1', small(1))).toBeNull();
   });
 
-  it('make room for others: first what is cut off, then, for a voter, what comes from elsewhere', () => {
+  it("evicts a disconnected transfer first, then a non-voter's in favour of a voter's", () => {
     const begun = ['v1', 'x1', 'v2'];
     const goesOn = (node: string, newcomer: string, cutOff: readonly string[]): boolean => {
       const receiver = new SnapshotReceiver(begun.length, voters);
@@ -196,7 +199,7 @@ describe('snapshots that are received', () => {
       receiver.take(newcomer, chunk(0), 0);
       return received(receiver, node, chunk(snapshotChunkBytes)) === 2 * snapshotChunkBytes;
     };
-    /** Of three who have begun, those that may go on once another begins. */
+    /** Returns which of the three started transfers can continue after another one starts. */
     const room = (newcomer: string, ...cutOff: readonly string[]): string[] =>
       begun.filter((node) => goesOn(node, newcomer, cutOff));
     expect([room('v3'), room('v3', 'v2'), room('x2'), room('x2', 'v1')]).toEqual([

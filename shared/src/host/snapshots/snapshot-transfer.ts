@@ -14,7 +14,7 @@ type Address = { readonly run: string; readonly to: string };
 type ChunkFrame = Extract<Frame, { kind: 'snapshotChunk' }>;
 type AckFrame = Extract<Frame, { kind: 'snapshotAck' }>;
 
-/** How far it has come; `repeats` is when it sends its last chunk again. */
+/** The progress of a `SnapshotSender`. `repeats` is the queue position of its retry timer. */
 export type SendingImage = {
   readonly offset: number;
   readonly retries: number;
@@ -27,13 +27,16 @@ export type SendingOptions = {
   readonly address: Address;
   readonly transfer: number;
   readonly data: Uint8Array;
-  /** The protocol's message; it goes with the first chunk and is delivered once all is there. */
+  /** The protocol's message. It is sent with the first chunk and delivered when the snapshot is complete. */
   readonly announcement: unknown;
   readonly send: (frame: ChunkFrame) => void;
   readonly done: (ok: boolean) => void;
 };
 
-/** One snapshot on its way out: a chunk at a time, repeated until acknowledged, resumed where the receiver stands. */
+/**
+ * Sends one snapshot chunk by chunk. Retransmits each chunk until it is acknowledged, and continues from the
+ * offset that the receiver reports.
+ */
 export class SnapshotSending {
   readonly #options: SendingOptions;
   #offset = 0;
@@ -41,7 +44,7 @@ export class SnapshotSending {
   #restarts = 0;
   #cancel: Cancel | null = null;
 
-  /** Begins, or goes on from an image. */
+  /** Starts the transfer, or resumes it from a checkpoint. */
   constructor(options: SendingOptions, image: SendingImage | null = null) {
     this.#options = options;
     if (image === null) this.#sendChunk();
@@ -55,13 +58,13 @@ export class SnapshotSending {
 
   image(): SendingImage {
     const repeats = this.#options.clock.placeOf(this.#cancel);
-    assert(repeats !== null, 'a transfer that has not ended waits to repeat itself');
+    assert(repeats !== null, 'an active transfer has a retry timer');
     return { offset: this.#offset, retries: this.#retries, restarts: this.#restarts, repeats };
   }
 
   acknowledged({ ok, received }: AckFrame): void {
     if (!ok) return this.#finish(false);
-    // A receiver that has none of it has restarted, or forgot this node while the link was down: begin anew.
+    // The receiver has nothing: it restarted, or discarded the transfer while the link was down. Start again.
     if (received === 0 && this.#offset > 0) {
       this.#offset = 0;
       this.#restarts += 1;
@@ -69,7 +72,8 @@ export class SnapshotSending {
       else this.#sendChunk();
       return;
     }
-    // What tells nothing new is a copy. Answering it with a chunk would double the traffic with every copy.
+    // Ignore an acknowledgement without progress. Answering each duplicate with a chunk would multiply the
+    // traffic.
     if (received <= this.#offset || received > this.#options.data.length) return;
     this.#retries = 0;
     this.#offset = received;
@@ -114,17 +118,20 @@ export type ReceiverImage = readonly (readonly [from: NodeId, Receiving])[];
 
 type Receiving = {
   readonly transfer: number;
-  /** The newest: a transfer that is taken up again may be announced under another reign. */
+  /** The latest announcement. A resumed transfer may be announced in another epoch. */
   announcement: unknown;
   readonly total: number;
-  /** Emptied once the snapshot was handed on: what stays only answers repeated chunks. */
+  /**
+   * Emptied once the snapshot is complete. The remaining fields serve only to acknowledge retransmitted
+   * chunks.
+   */
   chunks: Uint8Array[];
   received: number;
-  /** All of it is here, and waits among the messages of its sender. */
+  /** Whether the snapshot is complete and waiting in the message inbox. */
   isWaiting: boolean;
-  /** When the newest chunk came, in lab ms. */
+  /** When the last new chunk arrived, in cluster ms. */
   heardAtMs: number;
-  /** The link to its sender has ended since. */
+  /** Whether the link to the sender has gone down since the last chunk. */
   isCutOff: boolean;
 };
 
@@ -132,8 +139,8 @@ export type Received = { readonly announcement: unknown; readonly data: Uint8Arr
 export type Taken = { readonly ack: AckFrame; readonly whole: Received | null };
 
 /**
- * Snapshots on their way in, one a sender at most; a newer transfer of the same sender replaces the older. One whose link
- * ended is kept for a while: its sender goes on, under the same number, where this node stands.
+ * Reassembles incoming snapshots, at most one per sender. A newer transfer replaces the sender's older one. A
+ * transfer whose link went down is kept for a while, so that the sender can resume it under the same number.
  */
 export class SnapshotReceiver {
   readonly #from = new Map<NodeId, Receiving>();
@@ -141,8 +148,8 @@ export class SnapshotReceiver {
   readonly #votes: (node: NodeId) => boolean;
 
   /**
-   * `rooms`: so many snapshots are here at once, those that wait to be delivered included. `votes`: whether a node has a vote; the others
-   * give way to those.
+   * `slots` is the number of snapshots held at once, including those awaiting delivery. Transfers from voters
+   * take priority over others.
    */
   constructor(rooms: number, votes: (node: NodeId) => boolean) {
     this.#rooms = rooms;
@@ -158,14 +165,15 @@ export class SnapshotReceiver {
   }
 
   /**
-   * Takes a chunk. Answers with the acknowledgement to send, and with the whole snapshot when this chunk completed it; `delivered` says
-   * when that one waits no more. A chunk that does not continue what is there is acknowledged with where the sender should go on.
+   * Handles a chunk. Returns the acknowledgement to send and, if the chunk completed it, the snapshot. Call
+   * `delivered` once that snapshot has left the inbox. An out-of-order chunk is acknowledged with the offset
+   * to continue from.
    */
   take(from: NodeId, frame: ChunkFrame, nowMs: number): Taken {
     this.forgetSilent(nowMs);
     let receiving = this.#from.get(from);
     if (receiving?.transfer !== frame.transfer) {
-      // Its sender repeats the chunk until there is room for a second one.
+      // The previous snapshot is still waiting. The sender retransmits until it has been delivered.
       if (receiving?.isWaiting) return { ack: this.refuse(frame, true), whole: null };
       const { transfer, announcement, total, offset } = frame;
       const welcome = total > 0 && total <= snapshotBytesMax && this.#makeRoom(from);
@@ -177,12 +185,12 @@ export class SnapshotReceiver {
     const { total, received } = receiving;
     receiving.isCutOff = false;
     if (frame.offset === 0) receiving.announcement = frame.announcement;
-    // Chunks of a byte each would cost a hundred times what they hold.
+    // Require full chunks, because one-byte chunks would take a hundred times their size in memory.
     const size = Math.min(snapshotChunkBytes, total - frame.offset);
     const fits = frame.total === total && size > 0 && frame.data.length === size;
     if (!fits || frame.offset !== received) return { ack: this.#ack(frame, received, fits), whole: null };
     receiving.heardAtMs = nowMs;
-    // A copy: the frame's bytes are a view of a buffer that holds more.
+    // Copy the data, which is a view into a larger buffer.
     receiving.chunks.push(frame.data.slice());
     receiving.received += frame.data.length;
     const ack = this.#ack(frame, receiving.received, true);
@@ -193,21 +201,21 @@ export class SnapshotReceiver {
     return { ack, whole: { announcement: receiving.announcement, data } };
   }
 
-  /** The whole snapshot of this sender waits no more: it was delivered, or lost. */
+  /** Marks the sender's complete snapshot as delivered or dropped. */
   delivered(from: NodeId): void {
     const receiving = this.#from.get(from);
     if (receiving !== undefined) receiving.isWaiting = false;
   }
 
-  /** The link to `from` has ended: what it had begun to send gives way to others first. */
+  /** Marks the link to `from` as down, so that its partial snapshot is evicted first. */
   cutOff(from: NodeId): void {
     const receiving = this.#from.get(from);
     if (receiving !== undefined) receiving.isCutOff = true;
   }
 
   /**
-   * Forgets those whose senders have given them up, or can't have missed that all of it is here. Answers whether any is left, so that this
-   * must be asked again.
+   * Removes transfers that have timed out, whether abandoned or finished. Returns whether any remain, in
+   * which case it must be called again.
    */
   forgetSilent(nowMs: number): boolean {
     for (const [from, { isCutOff, isWaiting, heardAtMs }] of this.#from) {
@@ -217,14 +225,15 @@ export class SnapshotReceiver {
     return this.#from.size > 0;
   }
 
-  /** Says that nothing of it is here; `ok` false, that nothing of it will be taken. */
+  /** Returns an acknowledgement of zero bytes. With `ok` false it also rejects the transfer. */
   refuse(frame: ChunkFrame, ok = false): AckFrame {
     return this.#ack(frame, 0, ok);
   }
 
   /**
-   * Whether `from` may begin one beside those of others; an older one of its own gives way to it. Where there is no room, one that is
-   * cut off makes it, or one of a node without a vote for a voter: former voters could keep the leader's out otherwise.
+   * Returns whether `from` may start a transfer, evicting another if all slots are taken: first one whose
+   * link is down, then, if `from` is a voter, one from a non-voter. Otherwise former voters could block the
+   * leader's snapshot.
    */
   #makeRoom(from: NodeId): boolean {
     const others = [...this.#from].filter(

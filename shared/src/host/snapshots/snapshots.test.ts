@@ -29,7 +29,7 @@ const sendTo = (to: string, message: ToyMessage = announcement): ToyEffect => ({
   message,
 });
 
-/** Twelve large values in the node's store, and a snapshot of it: four chunks. */
+/** Writes twelve large values to the node's store and takes a snapshot of four chunks. */
 function fill(node: LabNode, letter = 'x'): void {
   const value = letter.repeat(14_000);
   const put = (sequence: number): Uint8Array => {
@@ -51,15 +51,15 @@ const install = (index = entries): ToyEffect => ({
   meta: { reign: 1 },
   ops: [],
 });
-/** Announces a snapshot that is installed as soon as its receiver hears of it. */
+/** An announcement that makes the receiver install the snapshot immediately. */
 const toInstall = (effect = install()): ToyMessage => ({ type: 'do', effects: [effect] });
 const digest = (node: LabNode): string | undefined => node.host.run(labRun)?.instance('server')?.digest;
-/** How many snapshots have come in whole. */
+/** Returns the number of complete snapshots delivered to the node. */
 const arrived = (node: LabNode): number =>
   node.seen('deliver').filter(({ snapshot }) => snapshot !== undefined).length;
 const sent = (node: LabNode): boolean[] => node.seen('snapshotSent').map(({ ok }) => ok);
 
-/** A lab of two, the first with a full store, and a record of the chunks and acknowledgements on their way. */
+/** Creates two nodes, the first with a filled store, and records the chunks and acknowledgements sent. */
 function transferLab(
   passes: (frame: Frame, lab: Lab) => boolean = () => true,
   options: Partial<LabOptions> = {},
@@ -82,8 +82,8 @@ function transferLab(
   return { lab, frames, offsets };
 }
 
-describe('a snapshot on its way to another node', () => {
-  it('goes in chunks, is announced once it is whole, and makes the stores equal when it is installed', () => {
+describe('a snapshot transfer', () => {
+  it('is sent in chunks, delivered when complete, and makes the stores equal once installed', () => {
     const { lab, offsets } = transferLab();
     lab.node(1).do([sendTo('n2')]);
     lab.run(100);
@@ -102,7 +102,7 @@ describe('a snapshot on its way to another node', () => {
     expect(digest(lab.node(2))).toBe(digest(lab.node(1)));
   });
 
-  it('is on disk with what was to be written along, once it is installed', () => {
+  it('is persisted together with the accompanying writes when installed', () => {
     const { lab } = transferLab();
     const withValue = { ...install(), ops: [{ kind: 'set', key: 'k', value: 1 }] } as ToyEffect;
     lab.node(1).do([sendTo('n2', toInstall(withValue))]);
@@ -120,7 +120,7 @@ describe('a snapshot on its way to another node', () => {
     expect(digest(lab.node(2))).toBe(before);
   });
 
-  it.each([1, 2, 3, 4, 5, 6])('gets through a network that loses one frame of four (seed %i)', (seed) => {
+  it.each([1, 2, 3, 4, 5, 6])('completes although a quarter of the frames are lost (seed %i)', (seed) => {
     const random = seedRandom(seed);
     const { lab } = transferLab(() => !nextChance(random, 0.25));
     lab.node(1).do([sendTo('n2')]);
@@ -129,7 +129,7 @@ describe('a snapshot on its way to another node', () => {
     expect(sent(lab.node(1))).toEqual([true]);
   });
 
-  it('goes on where the receiver stands after an interruption', () => {
+  it("resumes from the receiver's offset after an interruption", () => {
     const { lab, offsets } = transferLab(
       (_frame, { scheduler }) => scheduler.nowMs < 124.5 || scheduler.nowMs > 3_000,
     );
@@ -140,7 +140,7 @@ describe('a snapshot on its way to another node', () => {
     expect(offsets()).toEqual(offsets().toSorted((a, b) => a - b));
   });
 
-  it('goes on where the receiver stands after the link was down, within the sender’s patience', () => {
+  it("resumes from the receiver's offset if the link recovers before the sender gives up", () => {
     const { lab, offsets } = transferLab(
       (_frame, { scheduler }) => scheduler.nowMs < 124.5 || scheduler.nowMs > 3_000,
     );
@@ -154,7 +154,7 @@ describe('a snapshot on its way to another node', () => {
     expect(offsets().filter((offset) => offset === 0)).toHaveLength(1);
   });
 
-  it('goes on where the receiver stands when the Process sends it again after it was given up', () => {
+  it("resumes from the receiver's offset when the process resends it after a failure", () => {
     const { lab, offsets } = transferLab(
       (_frame, { scheduler }) => scheduler.nowMs < 124.5 || scheduler.nowMs > 30_000,
     );
@@ -170,13 +170,13 @@ describe('a snapshot on its way to another node', () => {
     lab.run(1_000);
     expect(sent(lab.node(1))).toEqual([false, true]);
     expect(lab.node(2).seen('deliver')).toMatchObject([{ message: renewed, snapshot: {} }]);
-    // It was the last acknowledgement that was lost. The first chunk finds that out.
+    // Only the last acknowledgement was lost, which the reply to the first chunk reveals.
     const acknowledged = offsets()[before - 1] ?? 0;
     expect(acknowledged).toBeGreaterThan(0);
     expect(offsets().slice(before, before + 2)).toEqual([0, acknowledged + snapshotChunkBytes]);
   });
 
-  it('begins anew when what the receiver had is too old to be kept', () => {
+  it("starts again if the receiver's partial copy has expired", () => {
     const { lab, offsets } = transferLab(
       (_frame, { scheduler }) => scheduler.nowMs < 124.5 || scheduler.nowMs > 30_000,
     );
@@ -192,7 +192,7 @@ describe('a snapshot on its way to another node', () => {
     expect(arrived(lab.node(2))).toBe(1);
   });
 
-  it('begins anew when there is a newer snapshot by then', () => {
+  it('starts again if the sender has taken a newer snapshot', () => {
     const { lab, offsets } = transferLab(
       (_frame, { scheduler }) => scheduler.nowMs < 124.5 || scheduler.nowMs > 30_000,
     );
@@ -206,7 +206,7 @@ describe('a snapshot on its way to another node', () => {
     expect(offsets().slice(before, before + 2)).toEqual([0, snapshotChunkBytes]);
   });
 
-  it('begins anew when the receiver has restarted', () => {
+  it('starts again if the receiver has restarted', () => {
     const { lab, offsets } = transferLab();
     lab.node(1).do([sendTo('n2')]);
     lab.run(3);
@@ -219,7 +219,7 @@ describe('a snapshot on its way to another node', () => {
     expect(sent(lab.node(1))).toEqual([true]);
   });
 
-  it('is not taken for the one that its sender had begun before it restarted', () => {
+  it("is not confused with a transfer from the sender's previous incarnation", () => {
     const { lab } = transferLab();
     lab.node(1).do([sendTo('n2')]);
     lab.run(3);
@@ -235,7 +235,7 @@ describe('a snapshot on its way to another node', () => {
     expect(digest(lab.node(2))).toBe(digest(lab.node(1)));
   });
 
-  it('is given up when nothing comes back, and the Process is told', () => {
+  it('fails and notifies the process if no acknowledgement arrives', () => {
     const { lab, offsets } = transferLab(() => false);
     lab.node(1).do([sendTo('n2')]);
     lab.run(snapshotRetryMs * snapshotRetriesMax);
@@ -245,7 +245,7 @@ describe('a snapshot on its way to another node', () => {
     expect(offsets()).toHaveLength(snapshotRetriesMax + 1);
   });
 
-  it('does not multiply when its frames are duplicated', () => {
+  it('does not multiply its traffic when frames are duplicated', () => {
     const { lab, offsets } = transferLab();
     for (const node of lab.nodes) {
       node.host.setFaults(labRun, [
@@ -258,7 +258,7 @@ describe('a snapshot on its way to another node', () => {
     expect(offsets().length).toBe(2 * new Set(offsets()).size);
   });
 
-  it('gives way to a newer one to the same node', () => {
+  it('is replaced by a newer transfer to the same node', () => {
     const { lab } = transferLab();
     lab.node(1).do([sendTo('n2'), sendTo('n2')]);
     lab.run(5_000);
@@ -266,7 +266,7 @@ describe('a snapshot on its way to another node', () => {
     expect(sent(lab.node(1))).toEqual([true]);
   });
 
-  it('waits in a pause like a message, and a cut takes it', () => {
+  it('is held by a pause and dropped by a cut', () => {
     const { lab } = transferLab();
     lab.node(2).host.setPace(1, true);
     lab.node(1).do([sendTo('n2')]);
@@ -284,12 +284,12 @@ describe('a snapshot on its way to another node', () => {
     ['its sender is', [1]],
     ['its receiver is', [2]],
     ['both are', [1, 2]],
-  ])('does not move while %s paused, and goes on to its end afterwards', (_who, paused) => {
+  ])('makes no progress while %s paused, and completes afterwards', (_who, paused) => {
     const { lab, frames, offsets } = transferLab(undefined, { transitMs: 5 });
     lab.node(1).do([sendTo('n2')]);
     lab.run(12);
     for (const number of paused) lab.node(number).host.setPace(1, true);
-    // What is under way already reaches the other node, and waits there or is answered once.
+    // Frames already in transit reach the other node, where they wait or are answered once.
     lab.run(10);
     const moved = frames.length;
     expect(offsets().length).toBeLessThan(4);
@@ -307,7 +307,7 @@ describe('a snapshot on its way to another node', () => {
     expect(sent(lab.node(1)).at(-1)).toBe(true);
   });
 
-  it('takes as much longer in slow motion as everything else', () => {
+  it('slows down in slow motion', () => {
     const { lab } = transferLab();
     for (const node of lab.nodes) node.host.setPace(1 / 40, false);
     lab.node(1).do([sendTo('n2')]);
@@ -319,7 +319,7 @@ describe('a snapshot on its way to another node', () => {
     expect(arrived(lab.node(2))).toBe(1);
   });
 
-  it.each([100, 60_000])('is delayed chunk by chunk, and gets through a delay of %i ms', (ms) => {
+  it.each([100, 60_000])('is delayed per chunk and completes despite a delay of %i ms', (ms) => {
     const { lab } = transferLab();
     const there = parseFault({ kind: 'delay', from: 'n1', to: 'n2', ms });
     const back = parseFault({ kind: 'delay', from: 'n2', to: 'n1', ms });
@@ -335,7 +335,7 @@ describe('a snapshot on its way to another node', () => {
     expect(arrived(lab.node(2))).toBe(1);
   });
 
-  it('is gone once its receiver has heard of it and not installed it, so that there is room for the next', () => {
+  it('is discarded if the receiver does not install it on delivery, which frees its slot', () => {
     const { lab } = transferLab();
     const count = 2 * snapshotRoomsMin;
     for (let i = 0; i < count; i++) {
@@ -344,11 +344,11 @@ describe('a snapshot on its way to another node', () => {
     }
     expect(sent(lab.node(1))).toEqual(Array.from({ length: count }, () => true));
     lab.node(2).do([install()]);
-    expect(lab.node(2).failures).toEqual([expect.stringContaining('in the step that hears of it')]);
+    expect(lab.node(2).failures).toEqual([expect.stringContaining('in the step that receives it')]);
   });
 });
 
-describe('snapshots that are begun and never finished', () => {
+describe('unfinished snapshot transfers', () => {
   const begin = (lab: Lab, from: string, fields: Partial<Extract<Frame, { kind: 'snapshotChunk' }>> = {}) =>
     lab.node(1).receive(
       from,
@@ -365,7 +365,10 @@ describe('snapshots that are begun and never finished', () => {
       }),
     );
   const others = Array.from({ length: snapshotRoomsMin + 1 }, (_, i) => `n${i + 2}`);
-  /** The answers that node 1 gives: to whom, and whether it takes the snapshot. */
+  /**
+   * Creates a harness that records node 1's acknowledgements: the recipient, and whether the transfer is
+   * accepted.
+   */
   const labOfAnswers = (protocol = toyProtocol, servers = ['n1', ...others]) => {
     const answers: (readonly [to: string, ok: boolean])[] = [];
     const received: number[] = [];
@@ -386,12 +389,12 @@ describe('snapshots that are begun and never finished', () => {
     return { lab, answers, received };
   };
 
-  it('count against what an instance may hold, until their senders have given them up', () => {
+  it('occupy a slot until they are abandoned', () => {
     const { lab, answers } = labOfAnswers();
     for (const from of others) begin(lab, from);
     expect(answers).toEqual(others.map((from, i) => [from, i < snapshotRoomsMin]));
     answers.splice(0);
-    // A newer one of the same sender takes the place of the older.
+    // A newer transfer from the same sender replaces the older one.
     begin(lab, 'n2', { transfer: 2 });
     lab.run(snapshotAbandonedMs + 1);
     for (const from of others.toReversed().slice(0, 2)) begin(lab, from, { transfer: 3 });
@@ -402,7 +405,7 @@ describe('snapshots that are begun and never finished', () => {
     ]);
   });
 
-  it('make room again when the link to their sender ends', () => {
+  it('can be evicted once the link to their sender is down', () => {
     const { lab, answers } = labOfAnswers();
     for (const from of others.slice(0, snapshotRoomsMin)) begin(lab, from);
     lab.node(1).host.peerDown('n3');
@@ -410,7 +413,7 @@ describe('snapshots that are begun and never finished', () => {
     expect(answers.at(-1)).toEqual(['n6', true]);
   });
 
-  it('give way to a voter’s where their senders have no vote, and never the other way round', () => {
+  it("are evicted in favour of a voter's if their sender is not a voter, but not the reverse", () => {
     const strangers = ['s1', 's2', 's3', 's4'];
     const protocol = { ...toyProtocol, voters: { ...toyProtocol.voters, canChange: true } };
     const { lab, answers } = labOfAnswers(protocol, ['n1', ...others, ...strangers]);
@@ -421,7 +424,7 @@ describe('snapshots that are begun and never finished', () => {
     expect(taken).toEqual([...strangers, ...others.slice(0, snapshotRoomsMin)]);
   });
 
-  it('leave room for one more where as many as may lie have begun one', () => {
+  it('leave a slot free even if every Byzantine node has started one', () => {
     const { lab, answers } = labOfAnswers({
       ...toyProtocol,
       bears: { ...toyProtocol.bears, liars: () => snapshotRoomsMin },
@@ -430,7 +433,7 @@ describe('snapshots that are begun and never finished', () => {
     expect(answers.map(([, ok]) => ok)).toEqual(others.map(() => true));
   });
 
-  it('are forgotten once their senders have given them up, though nobody sends anything more', () => {
+  it('are discarded after the timeout even if no further frames arrive', () => {
     const { lab, received } = labOfAnswers();
     begin(lab, 'n2', { total: 3 * snapshotChunkBytes });
     begin(lab, 'n2', { total: 3 * snapshotChunkBytes, offset: snapshotChunkBytes });
@@ -439,7 +442,7 @@ describe('snapshots that are begun and never finished', () => {
     expect(received).toEqual([snapshotChunkBytes, 2 * snapshotChunkBytes, 0]);
   });
 
-  it('are one a sender: a second one has no room while the first waits to be delivered', () => {
+  it("cannot start while the sender's previous snapshot awaits delivery", () => {
     const { lab, received } = labOfAnswers();
     lab.node(1).host.setPace(1 / 40, false);
     const whole = { total: 1, data: Uint8Array.of(1) };
@@ -455,17 +458,17 @@ describe('snapshots that are begun and never finished', () => {
   });
 
   it.each([
-    ['a client, which has no store', 'n2', { to: 'client' }],
-    ['a node in smaller chunks than they are cut into', 'n2', { data: Uint8Array.of(1) }],
-  ])('are refused: one to %s', (_what, from, fields) => {
+    ['to a client, which has no store', 'n2', { to: 'client' }],
+    ['in undersized chunks', 'n2', { data: Uint8Array.of(1) }],
+  ])('are rejected if sent %s', (_what, from, fields) => {
     const { lab, answers } = labOfAnswers();
     begin(lab, from, fields);
     expect(answers).toEqual([[from, false]]);
   });
 });
 
-describe('a snapshot that does not hold what it should', () => {
-  it('is rejected when it is not of the index that was said, and the store stays as it was', () => {
+describe('an invalid snapshot', () => {
+  it('is rejected without changing the store if its index differs from the announced one', () => {
     const { lab } = transferLab();
     const before = digest(lab.node(2));
     lab.node(1).do([sendTo('n2', toInstall(install(entries + 1)))]);
@@ -476,7 +479,7 @@ describe('a snapshot that does not hold what it should', () => {
     expect(lab.node(2).failures).toEqual([]);
   });
 
-  it('is rejected when it is garbage', () => {
+  it('is rejected if it cannot be decoded', () => {
     const { lab } = transferLab();
     const chunk = {
       kind: 'snapshotChunk',
@@ -493,11 +496,11 @@ describe('a snapshot that does not hold what it should', () => {
   });
 
   it.each([
-    ['that claims to be empty', { offset: 0, total: 0, data: new Uint8Array() }],
-    ['that claims to be huge', { offset: 0, total: 2 ** 40, data: Uint8Array.of(1) }],
-    ['whose chunk is longer than all of it', { offset: 0, total: 1, data: Uint8Array.of(1, 2) }],
-    ['whose beginning nobody has seen', { offset: 5, total: 9, data: Uint8Array.of(1) }],
-  ])('is never delivered: one %s', (_what, fields) => {
+    ['declares a size of zero', { offset: 0, total: 0, data: new Uint8Array() }],
+    ['declares a huge size', { offset: 0, total: 2 ** 40, data: Uint8Array.of(1) }],
+    ['has a chunk larger than its total size', { offset: 0, total: 1, data: Uint8Array.of(1, 2) }],
+    ['lacks its first chunk', { offset: 5, total: 9, data: Uint8Array.of(1) }],
+  ])('is never delivered if it %s', (_what, fields) => {
     const { lab } = transferLab();
     const chunk = { kind: 'snapshotChunk', run: labRun, to: 'server', transfer: 1, announcement } as const;
     lab.node(2).receive('n1', encodeFrame({ ...chunk, ...fields }));

@@ -16,9 +16,9 @@ import type { RequestAnswer } from '../user-requests.js';
 const voters: readonly NodeId[] = ['n1', 'n2', 'n3', 'n4'];
 const sessionMs = 3_000;
 
-/** Four servers, and two clients beside them without a vote, as most tabs of a class. */
+/** Four servers and two non-voting clients, like most tabs in a class. */
 class Group {
-  /** Nodes without links. */
+  /** Nodes that are partitioned from all others. */
   readonly cut = new Set<NodeId>();
   readonly lab: Lab;
   readonly #name: string;
@@ -41,7 +41,7 @@ class Group {
 
   start(node: LabNode): void {
     const protocol = findProtocol(this.#name);
-    if (protocol === null) throw new Error(`there is no ${this.#name}`);
+    if (protocol === null) throw new Error(`unknown protocol ${this.#name}`);
     node.boot();
     const instances = voters.includes(node.id) ? ['server', 'client'] : ['client'];
     node.host.startRun({ run: labRun, protocol, voters, options: protocol.parseOptions({}), instances });
@@ -55,16 +55,16 @@ class Group {
     });
     const leader = leaderAmong(seen);
     const found = up.find(({ id }) => id === leader);
-    if (found === undefined) throw new Error('nobody leads');
+    if (found === undefined) throw new Error('there is no leader');
     return found;
   }
 
-  /** Has a node's user ask, without waiting; the answer stands in the list once it has come. */
+  /** Submits a request without waiting. The returned list receives the result. */
   ask(node: LabNode, operation: Uint8Array, isRead = false): RequestAnswer[] {
     return node.request(isRead ? 'read' : 'propose', operation);
   }
 
-  /** Has a node's user ask, and waits for the answer. */
+  /** Submits a command and waits for its result. */
   submit(node: LabNode, command: Command): CommandResult {
     const answers = this.ask(node, encodeOperation(command), command.op === 'get' || command.op === 'list');
     for (let waited = 0; waited < 20_000 && answers.length === 0; waited += 10) this.lab.run(10);
@@ -73,7 +73,7 @@ class Group {
     return decodeResult(answer.result);
   }
 
-  /** Sets a watch; answers with its name. */
+  /** Sets a watch and returns its id. */
   watch(node: LabNode, path: string, of: 'value' | 'children' = 'value'): number {
     const set = this.submit(node, { op: 'watch', path, of, sessionMs });
     return 'index' in set ? set.index : 0;
@@ -97,8 +97,8 @@ class Group {
 
 const fired = (watch: number, index: number): Notice => ({ kind: 'fired', watch, index });
 
-describe.each(runnableProtocols('log'))('under %s', (name) => {
-  it('an ephemeral entry stays while its owner is there, and goes with it', () => {
+describe.each(runnableProtocols('log'))('ephemeral entries and watches under %s', (name) => {
+  it('keeps an ephemeral entry while its owner runs and deletes it after the owner crashes', () => {
     const group = new Group(name);
     group.own(group.guest, '/members/guest');
     group.lab.run(5 * sessionMs);
@@ -127,7 +127,7 @@ describe.each(runnableProtocols('log'))('under %s', (name) => {
     expect(group.children()).toEqual(['/long']);
   });
 
-  it('a watch fires once, soon, and in order', () => {
+  it('fires each watch once, promptly and in order', () => {
     const group = new Group(name);
     const [first, second] = [group.watch(group.guest, '/a'), group.watch(group.guest, '/b')];
     const changes = ['/b', '/b', '/a'].map((path) => group.put(group.other, path));
@@ -137,7 +137,7 @@ describe.each(runnableProtocols('log'))('under %s', (name) => {
     expect(group.guest.notices).toHaveLength(2);
   });
 
-  it('an event comes before any answer that shows the change, though no server speaks of it', () => {
+  it('delivers a watch event before any result that shows the change, even if the notification was lost', () => {
     const group = new Group(name);
     const watch = group.watch(group.guest, '/a');
     group.cut.add('n5');
@@ -151,7 +151,7 @@ describe.each(runnableProtocols('log'))('under %s', (name) => {
     expect(group.guest.notices).toEqual([fired(watch, index)]);
   });
 
-  it('a new leader knows what is watched and owned, gives each session its time, and tells what fired', () => {
+  it('keeps watches and ephemeral entries across a leader change and delivers missed events', () => {
     const group = new Group(name);
     const watch = group.watch(group.guest, '/a');
     group.own(group.guest, '/mine');
@@ -166,13 +166,13 @@ describe.each(runnableProtocols('log'))('under %s', (name) => {
     expect(group.children()).toEqual(['/a', '/mine']);
   });
 
-  it('a new leader gives a silent session its whole time again', () => {
+  it('gives an idle session its full timeout again after a leader change', () => {
     const group = new Group(name);
     group.own(group.guest, '/mine');
     group.cut.add('n5');
     group.lab.run(0.6 * sessionMs);
     group.leader().crash();
-    // Answered by the next one.
+    // The next leader answers this.
     group.put(group.other, '/x');
     group.lab.run(0.6 * sessionMs);
     expect(group.children()).toEqual(['/mine', '/x']);
@@ -180,7 +180,7 @@ describe.each(runnableProtocols('log'))('under %s', (name) => {
     expect(group.children()).toEqual(['/x']);
   });
 
-  it('silence counts in the lab’s time: at a quarter of the pace it may last four times as long', () => {
+  it('measures session timeouts in cluster time', () => {
     const group = new Group(name);
     group.own(group.guest, '/mine');
     group.guest.crash();
@@ -191,7 +191,7 @@ describe.each(runnableProtocols('log'))('under %s', (name) => {
     expect(group.children()).toEqual([]);
   });
 
-  it('servers that are all restarted know what is owned, and by whom', () => {
+  it('keeps watches and ephemeral entries when all servers restart', () => {
     const group = new Group(name);
     const watch = group.watch(group.other, '/mine');
     group.own(group.guest, '/mine');
@@ -207,7 +207,7 @@ describe.each(runnableProtocols('log'))('under %s', (name) => {
     expect(group.children()).toEqual([]);
   });
 
-  it('a client that was away for too long hears that it has lost all, and begins anew', () => {
+  it('notifies a client that its session expired and lets it open a new one', () => {
     const group = new Group(name);
     group.own(group.guest, '/mine');
     group.cut.add('n5');
@@ -220,7 +220,7 @@ describe.each(runnableProtocols('log'))('under %s', (name) => {
     expect(group.children()).toEqual(['/mine']);
   });
 
-  it('nobody without a vote can have a session end, nor a server alone that might lie', () => {
+  it('ignores expiry claims from a non-voter or a single follower', () => {
     const group = new Group(name);
     group.own(group.guest, '/mine');
     const owner = group.submit(group.other, { op: 'get', path: '/mine' });
@@ -228,8 +228,8 @@ describe.each(runnableProtocols('log'))('under %s', (name) => {
     group.lab.run(2 * sessionMs);
     const leader = group.leader();
     const follower = group.lab.nodes.find((node) => node !== leader && voters.includes(node.id));
-    if (follower === undefined) throw new Error('somebody follows');
-    // All that might be the last command.
+    if (follower === undefined) throw new Error('there is no follower');
+    // Claim every index that could be the session's last command.
     const last = group.put(group.other, '/x');
     for (const node of [group.other, follower])
       for (let lastUse = session; lastUse <= last; lastUse += 1)
@@ -239,9 +239,11 @@ describe.each(runnableProtocols('log'))('under %s', (name) => {
   });
 });
 
-/** Under PBFT the same primary goes on, and sessions end that nobody has heard for so long. */
+/**
+ * PBFT is excluded: its primary stays in place, so sessions that were unreachable for that long do expire.
+ */
 it.each(['raft', 'multi-paxos', 'zab'])(
-  'under %s no session ends because nobody led for a while: whoever leads then, the same one or not, counts anew',
+  'under %s, does not expire a session because the cluster had no leader for a while',
   (name) => {
     const group = new Group(name);
     group.own(group.guest, '/mine');

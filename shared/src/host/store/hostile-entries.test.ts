@@ -12,7 +12,10 @@ const operations = [
   encodeOperation({ op: 'list', path: '/chat' }),
 ];
 
-/** Commands of a client that means harm: what the store reads, with changes at all levels, and its copies. */
+/**
+ * A hostile client's commands: valid ones, fuzzed envelopes and fuzzed operations, with repeated sequence
+ * numbers.
+ */
 const hostile = Array.from({ length: 3_000 }, (_, at) => {
   const sequence = Math.ceil((at + 1) / 2);
   const envelope = (bytes: Uint8Array): Uint8Array =>
@@ -26,8 +29,8 @@ const entries = [
   ...hostile,
 ];
 
-describe('entries that a client made up', () => {
-  it('end no node, traced or not, and leave equal stores', () => {
+describe('malformed log entries from a client', () => {
+  it('crash no node and yield equal stores, with or without tracing', () => {
     const lab = new Lab({ nodes: 1 }).start();
     const untraced = new Lab({ nodes: 1, host: { onTrace: null } }).start();
     for (const { nodes } of [lab, untraced]) {
@@ -41,7 +44,7 @@ describe('entries that a client made up', () => {
     });
     expect(digests[0]).toBe(digests[1]);
     lab.run(20);
-    // Some of them still say something, so that they were read to the end.
+    // Some entries are still valid broadcasts, which shows that parsing reached the end.
     expect(lab.node(1).traced('delivery').length).toBeGreaterThan(0);
   });
 });

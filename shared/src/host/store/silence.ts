@@ -2,18 +2,23 @@ import type { NodeId, Place, RequestId, Standing } from '../../core/index.js';
 import { encodeClaim, type Store, storeLimits } from '../../store/index.js';
 import type { Cancel, LabClock } from '../lab/lab-clock.js';
 
-/** How often a server looks whether sessions have said anything: so many times in the shortest that one may be silent. */
+/** Number of checks for idle sessions within the shortest session timeout. */
 const looksPerSession = 10;
 
 type Silent = {
   readonly lastUse: number;
   readonly sinceMs: number;
   isClaimed: boolean;
-  /** By which the claim was made; null before, and where it was refused at once. */
+  /**
+   * The request that submitted the expiry claim. Null before the claim, or if it was rejected immediately.
+   */
   request: RequestId | null;
 };
 
-/** What is known of each session, and when this node looks again. */
+/**
+ * The checkpoint of `SessionExpiry`: each session's idle state, and the position of the next check in the
+ * timer queue.
+ */
 export type SilenceImage = {
   readonly reign: number;
   readonly silent: readonly (readonly [session: number, Silent])[];
@@ -26,18 +31,22 @@ export type SilenceContext = {
   readonly expiring: Store['expiring'];
   readonly isRemoved: (client: NodeId) => boolean;
   readonly standing: () => Standing;
-  /** Where servers may lie each of them measures, and several have to claim the same. */
+  /**
+   * False under Byzantine fault tolerance, where every server measures idle time and several must make the
+   * same claim.
+   */
   readonly isLeaderBelieved: boolean;
-  /** Has the cluster order a claim; `done` hears whether it has. */
+  /** Submits an expiry claim to the cluster. `done` receives whether it was committed. */
   readonly claim: (operation: Uint8Array, done: (ok: boolean) => void) => RequestId | null;
-  /** Has `done` hear of a claim that was made before an image was taken. */
+  /** Attaches `done` to a claim that was pending in a restored checkpoint. */
   readonly hear: (request: RequestId, done: (ok: boolean) => void) => void;
 };
 
 /**
- * Measures, by this node's own clock, how long the sessions that own something have been silent, and claims that one is over. The store ends it
- * by that command, unless the session has said something before: so no node's clock enters a store. Who leads anew gives each its whole
- * time again, since nobody may have heard it while there was no leader.
+ * Measures on this node's clock how long sessions with ephemeral entries or watches have been idle, and
+ * submits a claim when one times out. The store expires the session on applying that claim, unless the
+ * session was used in between, so the store never depends on a clock. A new leader gives every session its
+ * full timeout again, because clients may have been unable to reach a leader.
  */
 export class Silence {
   readonly #context: SilenceContext;
@@ -77,7 +86,7 @@ export class Silence {
     this.#dueMs = looks?.[0] ?? Number.POSITIVE_INFINITY;
   }
 
-  /** This node has slept, or was slow: it doesn't know who was silent. */
+  /** Resets all idle times. Called after a clock jump, when they can no longer be trusted. */
   forget(): void {
     this.#silent.clear();
   }

@@ -22,8 +22,8 @@ function digestAfter(
   return store.digest();
 }
 
-describe('stores', () => {
-  it('answer tentatively as they answer for good, and stand where they stood until it is committed', () => {
+describe('TentativeStores', () => {
+  it('gives the same results tentatively as on commit, and changes the committed store only on commit', () => {
     const stores = new Stores();
     stores.commit([open]);
     const { outcomes, digest } = stores.execute([one]);
@@ -33,7 +33,7 @@ describe('stores', () => {
     expect(stores.committed.digest()).toBe(digest);
   });
 
-  it('may be ahead by several entries, of which each is committed in its turn', () => {
+  it('executes several entries ahead and commits them one by one', () => {
     const stores = new Stores();
     const two = { index: 3, command: put(2, 2) };
     for (const entry of [open, one]) stores.execute([entry]);
@@ -43,7 +43,7 @@ describe('stores', () => {
     expect(stores.committed.digest()).toBe(digest);
   });
 
-  it('undo what was executed, and take something else in its place', () => {
+  it('rolls back a tentative entry and commits another in its place', () => {
     const stores = new Stores();
     stores.commit([open]);
     stores.execute([one]);
@@ -55,14 +55,14 @@ describe('stores', () => {
     );
   });
 
-  it('never commit something else than what was executed and not undone', () => {
+  it('throws if a committed entry differs from the tentative one', () => {
     const stores = new Stores();
     stores.commit([open]);
     stores.execute([one]);
-    expect(() => stores.commit([other])).toThrow('what is committed is what was executed');
+    expect(() => stores.commit([other])).toThrow('committed entries match the tentative ones');
   });
 
-  it('go on tentatively behind what others have committed meanwhile, and from a snapshot', () => {
+  it('continues tentative execution after later commits and after a snapshot', () => {
     const stores = new Stores();
     stores.execute([open]);
     stores.commit([open, one]);

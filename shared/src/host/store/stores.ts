@@ -1,18 +1,18 @@
 import { assert, type Index, type Outcome } from '../../core/index.js';
 import { createStore, type Store } from '../../store/index.js';
 
-/** As an effect carries them. */
+/** A log entry as it appears in a `commit` effect. */
 export type StoreEntry = { readonly index: Index; readonly command: Uint8Array | null };
 
-/** Snapshots of both; null for a store that has applied nothing, or is not there. */
+/** Snapshots of the committed and the tentative store. Null for a store that is empty or does not exist. */
 export type StoresImage = { readonly committed: Uint8Array | null; readonly tentative: Uint8Array | null };
 
 /**
- * An instance's store, and beside it what the store would be with what has been executed tentatively. The second one is made
- * when it is first needed, and kept in step from then on: to undo is to forget it.
+ * An instance's committed store, and a second store that also includes tentatively executed entries. The
+ * second is created on first use and then kept up to date. A rollback discards it.
  */
 export class Stores {
-  /** Makes an empty store of this run. */
+  /** Creates an empty store configured for this run. */
   readonly create: () => Store;
   #committed: Store;
   #tentative: Store | null = null;
@@ -39,7 +39,7 @@ export class Stores {
     this.#tentative.restore(tentative);
   }
 
-  /** Applies what is final. What was executed tentatively before must be the same. */
+  /** Applies committed entries. They must match any tentatively executed entries at the same indices. */
   commit(entries: readonly StoreEntry[]): Outcome[] {
     const outcomes = applyAll(this.#committed, entries);
     const tentative = this.#tentative;
@@ -51,12 +51,12 @@ export class Stores {
     const isLevel = tentative.appliedIndex === this.#committed.appliedIndex;
     assert(
       !isLevel || tentative.digest() === this.#committed.digest(),
-      'what is committed is what was executed, or that was undone before',
+      'committed entries match the tentative ones unless those were rolled back',
     );
     return outcomes;
   }
 
-  /** Applies what may be undone. */
+  /** Executes entries tentatively. */
   execute(entries: readonly StoreEntry[]): { readonly outcomes: Outcome[]; readonly digest: string } {
     if (this.#tentative === null) {
       this.#tentative = this.create();
@@ -66,12 +66,12 @@ export class Stores {
     return { outcomes, digest: this.#tentative.digest() };
   }
 
-  /** Undoes what was executed and not committed. */
+  /** Undoes all tentative execution. */
   rollback(): void {
     this.#tentative = null;
   }
 
-  /** Becomes another store; what was executed tentatively is undone. */
+  /** Replaces the committed store and undoes all tentative execution. */
   replace(store: Store): void {
     this.#committed = store;
     this.#tentative = null;

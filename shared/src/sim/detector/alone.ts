@@ -12,9 +12,9 @@ import {
 } from '../../detector/index.js';
 
 const alone: Protocol<DetectorState, object, DetectorMessage, DetectorOptions> = {
-  // No protocol that can be started: the registry does not list it, and nobody is shown this name.
+  // A placeholder name. This protocol is not in the registry, and the name is never shown.
   name: 'best-effort',
-  // Its users ask it nothing, and there is no store.
+  // It takes no requests and has no store.
   kind: 'broadcast',
   instances: { server: { process: detector, runsAt: 'all' } },
   voters: {
@@ -34,5 +34,5 @@ const alone: Protocol<DetectorState, object, DetectorMessage, DetectorOptions> =
   },
 };
 
-/** The detector with nothing on top, as a protocol that a world can run. */
+/** The failure detector alone, wrapped as a protocol so that it can be simulated. */
 export const detectorAlone: AnyProtocol = alone;

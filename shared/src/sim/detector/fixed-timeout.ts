@@ -1,7 +1,10 @@
 import { type NodeId, noLog, type Process, type ProcessEvent, unreachable } from '../../core/index.js';
 import type { DetectorMessage } from '../../detector/index.js';
 
-/** What the detector is compared with: the textbook's, which suspects whom it has not heard for a fixed time. */
+/**
+ * Options of the textbook failure detector used as a baseline, which suspects a node after a fixed time
+ * without messages.
+ */
 export type FixedTimeoutOptions = { readonly heartbeatMs: number; readonly timeoutMs: number };
 
 type State = {
@@ -47,7 +50,7 @@ function step(state: State, event: ProcessEvent<DetectorMessage>): Effects {
   }
 }
 
-/** The silence begins anew. A node's timer goes by its name. */
+/** Restarts a node's timeout. Each timer is named after its node. */
 function watch({ options }: State, node: NodeId): Effects {
   return [{ type: 'setTimer', timer: node, afterMs: options.timeoutMs }];
 }

@@ -13,33 +13,42 @@ import type { VirtualNode } from '../node.js';
 import { nodeIds, World } from '../world.js';
 import { detectorAlone } from './alone.js';
 
-/** A detector that is measured, with its options. */
+/** A failure detector to be measured, with its options. */
 export type Contender = { readonly process: Process<unknown, unknown, unknown>; readonly options: unknown };
 
-/** What the world is like meanwhile. */
+/** The cluster and network conditions of a measurement. */
 export type Condition = {
   readonly nodes: number;
-  /** Of all links in the mean: one link may lose from nothing to twice as much. */
+  /** Mean loss probability across links. A single link ranges from zero to twice this. */
   readonly lossChance: number;
-  /** How long a message is under way at most: each one's delay is drawn anew. */
+  /** Maximum message delay. Each message's delay is sampled independently. */
   readonly delayMaxMs: number;
-  /** How many messages take ten times as long as drawn, so that later ones overtake them. */
+  /** Probability that a message takes ten times its sampled delay, so that later ones overtake it. */
   readonly straggleChance: number;
-  /** So many nodes' timers fire only once a second: a hidden page that no worker saves. */
+  /** Number of nodes whose timers fire only once a second, as in a hidden page without a worker. */
   readonly hidden: number;
-  /** So many nodes get one turn a second, in which everything happens that has come up. */
+  /** Number of nodes that handle all their events in one burst per second. */
   readonly throttled: number;
 };
 
-/** What happens to a tab: `closed` says goodbye, `killed` does not and never comes back, `frozen` thaws. */
+/**
+ * How a tab fails: `closed` closes its links, `killed` stops silently and permanently, and `frozen` stops and
+ * later resumes.
+ */
 export type Ending = 'closed' | 'killed' | 'frozen';
 
 export type Noticed = {
-  /** Of each other node, from the ending until it suspected the victim; ms. Longer than it was watched: infinite. */
+  /**
+   * For each other node, the time from the failure until it suspected the victim, in ms. Infinite if it did
+   * not while observed.
+   */
   readonly suspectedMs: readonly number[];
-  /** Of each other node, from the thaw until it trusted it again; empty unless it was frozen. */
+  /**
+   * For each other node, the time from the victim's resumption until it was trusted again. Empty unless the
+   * victim was frozen.
+   */
   readonly trustedMs: readonly number[];
-  /** Suspicions of others by the victim after its thaw. */
+  /** Number of suspicions that the victim raised after resuming. */
   readonly accusations: number;
 };
 
@@ -57,7 +66,7 @@ const onceASecondMs = 1_000;
 const forEverMs = 1e12;
 const hourMs = 3_600_000;
 
-/** Ends the last node of a world, and tells when the others noticed. */
+/** Fails the last node of a simulated cluster and measures when the others detect it. */
 export function measureEnding(
   contender: Contender,
   condition: Condition,
@@ -65,7 +74,7 @@ export function measureEnding(
   seed: number,
 ): Noticed {
   const { world, indicated } = open(contender, condition, seed);
-  // At any moment of a heartbeat.
+  // Fail at a random point in the heartbeat interval.
   pass(world, warmUpMs + between(seedRandom(seed, 'ending'), 0, onceASecondMs));
   const victim = lastOf(world);
   const endedMs = world.scheduler.nowMs;
@@ -88,7 +97,7 @@ export function measureEnding(
   };
 }
 
-/** How many suspicions there are in a world in which nobody ends; and frames sent by one node in a second. */
+/** Counts the suspicions in a cluster where no node fails, and the frames sent per node per second. */
 export function measureQuiet(
   contender: Contender,
   condition: Condition,
@@ -163,6 +172,6 @@ function pass(world: World, forMs: number): void {
 
 function lastOf({ nodes }: World): VirtualNode {
   const last = nodes.at(-1);
-  if (last === undefined) throw new RangeError('a world has a node');
+  if (last === undefined) throw new RangeError('the cluster has no nodes');
   return last;
 }

@@ -19,26 +19,26 @@ const calm: Condition = {
 };
 const ours: Contender = { process: detector, options: parseDetectorOptions({}) };
 
-describe('the detector in a world of faults', () => {
+describe('the failure detector under faults', () => {
   it.each([
     [1, 3],
     [2, 8],
     [3, 15],
     [5, 15],
     [9, 2],
-  ])('of %i nodes keeps its rules, and is complete and accurate in the end', (nodes, seeds) => {
+  ])('keeps its invariants with %i nodes and is eventually complete and accurate', (nodes, seeds) => {
     for (let seed = 1; seed <= seeds; seed++) {
       const { verdict, why } = runSeed({ protocol: detectorAlone, nodes, seed, steps: 2_000, faults });
       expect(`${verdict} ${why}`, `seed ${seed}`).toBe('clean ');
     }
   });
 
-  it('runs a seed the same way again', () => {
+  it('is deterministic for a seed', () => {
     const run = () => runSeed({ protocol: detectorAlone, nodes: 5, seed: 3, steps: 2_000, faults }).hash;
     expect(run()).toBe(run());
   });
 
-  it('that never looks at its timers is found incomplete, where somebody has gone', () => {
+  it('violates completeness if it ignores timeouts and a node is lost', () => {
     const { server } = detectorAlone.instances;
     const deaf = {
       ...server.process,
@@ -55,8 +55,8 @@ describe('the detector in a world of faults', () => {
   });
 });
 
-describe('a tab that ends', () => {
-  it('with a goodbye is noticed at once, and a killed one long before WebRTC would', () => {
+describe('detecting a failed tab', () => {
+  it('detects a closed tab within 500 ms and a killed one within 3 s', () => {
     for (const [ending, withinMs] of [
       ['closed', 500],
       ['killed', 3_000],
@@ -67,7 +67,7 @@ describe('a tab that ends', () => {
     }
   });
 
-  it('and thaws is trusted again, and has accused nobody, where a fixed timeout accuses everybody', () => {
+  it('trusts a frozen tab again after it resumes, and that tab suspects no node, unlike with a fixed timeout', () => {
     const { trustedMs, accusations } = measureEnding(ours, calm, 'frozen', 1);
     expect(accusations).toBe(0);
     for (const ms of trustedMs) expect(ms).toBeLessThan(1_000);
@@ -75,7 +75,7 @@ describe('a tab that ends', () => {
     expect(measureEnding(simple, calm, 'frozen', 1).accusations).toBe(4);
   });
 
-  it('among thirty is noticed by all, at no more messages for each than among twelve', () => {
+  it('detects a failure on all of thirty nodes, with a bounded message rate per node', () => {
     const crowd: Condition = { ...calm, nodes: 30 };
     const { suspectedMs } = measureEnding(ours, crowd, 'killed', 1);
     expect(suspectedMs).toHaveLength(29);

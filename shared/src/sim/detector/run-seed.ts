@@ -7,12 +7,12 @@ import { drawSchedule, faultyMsMax } from '../schedule.js';
 import { drawPlan } from '../swarm.js';
 import { nodeIds, World } from '../world.js';
 
-/** How long it must stay so. */
+/** How long the detector's output must remain correct. */
 const stayingMs = 5_000;
 
 /**
- * How long it may take until exactly those are suspected that are gone. Where not all are watched, each has its turn within this time, and
- * nodes that were wrongly suspected are asked again.
+ * Returns the time within which exactly the lost nodes must be suspected. If only some nodes are monitored at
+ * once, it covers a full rotation and the re-probing of wrongly suspected nodes.
  */
 function healingMs(options: DetectorOptions, nodes: number): number {
   const { heartbeatMs, indirectTimeoutMs, confirmAfterMs, rotateMs, watchedMax } = options;
@@ -27,7 +27,10 @@ function healingMs(options: DetectorOptions, nodes: number): number {
 
 type Verdict = Pick<SeedReport, 'verdict' | 'rule' | 'why'>;
 
-/** Runs one seed of the detector alone: faults, then healing, after which it must be complete and accurate. */
+/**
+ * Runs one seed of the standalone detector: faults, then healing, after which it must be complete and
+ * accurate.
+ */
 export function runDetectorSeed(options: SeedOptions): SeedReport {
   const { protocol, seed, steps, faults } = options;
   const nodes = nodeIds(options.nodes);
@@ -77,7 +80,7 @@ function judge(world: World, withinMs: number): Verdict {
   const { scheduler } = world;
   const isQuiet = (): boolean => world.atQuiescence() === null;
   const untilMs = scheduler.nowMs + withinMs;
-  // What is still under way when the faults end may end a first quiet.
+  // Messages still in transit when the faults end may disturb the first correct state.
   while (world.run(untilMs, Number.POSITIVE_INFINITY, isQuiet)) {
     const isDisturbed = world.run(scheduler.nowMs + stayingMs, Number.POSITIVE_INFINITY, () => !isQuiet());
     if (!isDisturbed) break;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { DiskError, type DiskUnderTest, diskAcceptance, type StoredOp } from '../../host/index.js';
 import { createMemoryDisk, type MemoryDisk, type MemoryDiskOptions } from './memory-disk.js';
 
-/** On the event loop, as the cases await what the disk answers. */
+/** Uses the real event loop, because the test cases await the disk's callbacks. */
 async function makeDisk(): Promise<DiskUnderTest> {
   const disk = createMemoryDisk({ schedule: (_afterMs, callback) => void setImmediate(callback) });
   return {
@@ -17,11 +17,11 @@ async function makeDisk(): Promise<DiskUnderTest> {
   };
 }
 
-describe('the memory disk passes the acceptance suite:', () => {
+describe('MemoryDisk conformance', () => {
   for (const { name, run } of diskAcceptance) it(name, () => run(makeDisk));
 });
 
-/** A disk on a virtual clock that a test turns by hand. */
+/** Creates a disk on a virtual clock that the test advances. */
 function virtual(options: Partial<MemoryDiskOptions> = {}): {
   disk: MemoryDisk;
   run: (untilMs: number) => void;
@@ -58,8 +58,8 @@ function lastIndex(disk: MemoryDisk, run: (untilMs: number) => void, untilMs: nu
   return last;
 }
 
-describe('the memory disk under faults', () => {
-  it('completes a lone write after one flush, and those that came meanwhile after one more', () => {
+describe('MemoryDisk under faults', () => {
+  it('completes a lone write after one flush and groups later writes into the next', () => {
     const { disk, run } = virtual({ flushMs: () => 5 });
     const completed: number[] = [];
     disk.open('a', ignore);
@@ -79,7 +79,7 @@ describe('the memory disk under faults', () => {
     expect(disk.stats().flushes).toBe(3);
   });
 
-  it('loses what had not completed when the node crashes, and tells nobody of the old life', () => {
+  it('loses incomplete writes on a crash and never calls their callbacks', () => {
     const { disk, run } = virtual({ flushMs: () => 5 });
     const completed: number[] = [];
     disk.open('a', ignore);
@@ -92,7 +92,7 @@ describe('the memory disk under faults', () => {
     expect(lastIndex(disk, run, 50)).toBe(1);
   });
 
-  it('keeps as many writes of the group under way as a torn tail is told to', () => {
+  it('keeps the requested number of pending writes as a torn tail', () => {
     const { disk, run } = virtual({ flushMs: () => 5 });
     disk.open('a', ignore);
     run(0);
@@ -103,7 +103,7 @@ describe('the memory disk under faults', () => {
     expect(lastIndex(disk, run, 10)).toBe(3);
   });
 
-  it('fails the flush it is told to fail, and works again in the next life', () => {
+  it('fails the next flush on request and works again after a crash', () => {
     const { disk, run } = virtual();
     const errors: (string | null)[] = [];
     const note = (error: Error | null): void => {
@@ -120,7 +120,7 @@ describe('the memory disk under faults', () => {
     expect(lastIndex(disk, run, 2)).toBe(0);
   });
 
-  it('may have written a part of what it failed to write', () => {
+  it('can store part of a flush that it reports as failed', () => {
     const { disk, run } = virtual({ flushMs: () => 5 });
     disk.open('a', ignore);
     run(0);
@@ -132,7 +132,7 @@ describe('the memory disk under faults', () => {
     expect(lastIndex(disk, run, 20)).toBe(3);
   });
 
-  it('does not fail when it was mended before', () => {
+  it('does not fail if the failure was cancelled', () => {
     const { disk, run } = virtual();
     disk.open('a', ignore);
     run(0);
@@ -144,7 +144,7 @@ describe('the memory disk under faults', () => {
     expect(lastIndex(disk, run, 2)).toBe(1);
   });
 
-  it('holds, after a crash, all that had completed and a beginning of what came after, whatever happened', () => {
+  it('keeps all completed writes plus a prefix of the rest after any crash', () => {
     const action = fc.oneof(
       fc.record({ type: fc.constant('write' as const) }),
       fc.record({ type: fc.constant('wait' as const), ms: fc.nat(12) }),
@@ -188,7 +188,7 @@ describe('the memory disk under faults', () => {
     );
   });
 
-  it('is empty after it was lost', () => {
+  it('is empty after it is lost', () => {
     const { disk, run } = virtual();
     disk.open('a', ignore);
     disk.write('a', [entry(1)], ignore);

@@ -11,35 +11,40 @@ import {
   type StoredOp,
 } from '../../host/index.js';
 
-/** What would be found after a power cut. */
+/** The disk areas that would survive a power cut. */
 export type Platter = Map<string, DiskArea>;
 
 export type MemoryDiskOptions = {
-  /** Calls back once, `afterMs` later, never before it returns: the simulator's virtual clock. */
+  /** Schedules a callback asynchronously after `afterMs`, normally on the simulator's virtual clock. */
   readonly schedule: (afterMs: number, callback: () => void) => void;
-  /** How long the next flush takes, in ms; asked once for each group. Without it a flush takes no time. */
+  /**
+   * Returns the duration of the next flush in ms. Called once per group. By default a flush takes no time.
+   */
   readonly flushMs?: () => number;
-  /** What former holders of this disk have left behind. */
+  /** The contents left by earlier holders of this disk. */
   readonly platter?: Platter;
-  /** Asked at the end of each flush: why nothing of it may be written; null where it may. */
+  /** Called at the end of each flush. Returning an error fails the flush without writing anything. */
   readonly refusal?: () => DiskError | null;
 };
 
-/** Creates a disk in memory, with the faults of a real one. Deterministic: all it asks of the world is in its options. */
+/**
+ * Creates an in-memory disk that can simulate real disk faults. It is deterministic, because all timing comes
+ * from its options.
+ */
 export function createMemoryDisk(options: MemoryDiskOptions): MemoryDisk {
   return new MemoryDisk(options);
 }
 
-/** What has completed outlives `crash`, so a node that starts again opens the same object. */
+/** An in-memory `Disk` whose completed writes survive `crash`, so a restarted node reuses the same object. */
 export class MemoryDisk implements Disk {
   readonly #options: MemoryDiskOptions;
   readonly #platter: Platter;
   #disk: GroupDisk;
-  /** The group whose flush is under way. */
+  /** The batches of the flush in progress. */
   #flushing: readonly DiskBatch[] = [];
-  /** How many writes of the next flush are written before it fails; null when it will not fail. */
+  /** Number of writes that the next flush stores before it fails, or null if it will succeed. */
   #failsAfter: number | null = null;
-  /** Callbacks of an earlier life are told by it. */
+  /** Incremented on each crash, to discard the callbacks of earlier incarnations. */
   #life = 0;
 
   constructor(options: MemoryDiskOptions) {
@@ -69,8 +74,8 @@ export class MemoryDisk implements Disk {
   }
 
   /**
-   * The node ends at once: no callback of its calls comes any more. Writes not yet complete are lost, save the first
-   * `survivingWrites` of the group under way, which had reached the platter though nobody was told: a torn tail.
+   * Simulates a crash, after which no pending callback runs. Incomplete writes are lost, except for the first
+   * `survivingWrites` of the current flush, which form a torn tail.
    */
   crash(survivingWrites = 0): void {
     this.#store(this.#flushing.slice(0, survivingWrites));
@@ -78,32 +83,32 @@ export class MemoryDisk implements Disk {
     this.#disk = this.#start();
   }
 
-  /** How many writes the flush under way holds: the most that a crash now could leave behind. */
+  /** Number of writes in the current flush, which is the most that could survive a crash now. */
   get writesUnderWay(): number {
     return this.#flushing.length;
   }
 
   /**
-   * The next flush fails, its first `survivingWrites` writes written though it says otherwise; the disk is broken from
-   * then on, until the node crashes and starts again.
+   * Makes the next flush report failure after storing its first `survivingWrites` writes. The disk is then
+   * broken until the next crash.
    */
   failNext(survivingWrites = 0): void {
     this.#failsAfter = survivingWrites;
   }
 
-  /** A flush that was to fail will not; a disk that is broken stays so until the node starts again. */
+  /** Cancels a pending `failNext`. A disk that is already broken stays broken until the next crash. */
   mend(): void {
     this.#failsAfter = null;
   }
 
-  /** All content is gone, as if someone had cleared the browser's storage; the node's calls are not answered any more. */
+  /** Erases all contents, as when the browser's storage is cleared, and discards pending callbacks. */
   lose(): void {
     this.#flushing = [];
     this.#platter.clear();
     this.crash();
   }
 
-  /** Counts since the node last started. */
+  /** Returns the statistics since the last crash. */
   stats(): DiskStats {
     return this.#disk.stats();
   }

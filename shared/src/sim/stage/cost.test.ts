@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { measureCost, messagesOnPaper } from './cost.js';
 
-/** With a row for each protocol and size, as `npm run cost` prints them. */
+/** The documentation page, with one row per protocol and size as printed by `npm run cost`. */
 const page = readFileSync(new URL('../../../../docs/costs.md', import.meta.url), 'utf8');
 
-/** Message delays, for a client beside the leader and for another one. */
+/** Expected message delays for a client on the leader's node and on another node. */
 const delays: { readonly [protocol: string]: readonly [atLeader: number, elsewhere: number] } = {
   raft: [2, 4],
   'multi-paxos': [2, 4],
@@ -14,8 +14,8 @@ const delays: { readonly [protocol: string]: readonly [atLeader: number, elsewhe
   pbft: [4, 5],
 };
 
-describe.each(Object.keys(messagesOnPaper))('a command under %s costs what its paper says', (protocol) => {
-  test.each([4, 5])('with %i nodes', async (nodes) => {
+describe.each(Object.keys(messagesOnPaper))('the cost of a command under %s', (protocol) => {
+  test.each([4, 5])('matches the paper and the documentation with %i nodes', async (nodes) => {
     const atLeader = await measureCost(protocol, nodes, 'leader');
     const elsewhere = await measureCost(protocol, nodes, 'other');
     expect(atLeader.messages).toBe(messagesOnPaper[protocol]?.(nodes));

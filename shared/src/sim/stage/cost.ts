@@ -3,20 +3,23 @@ import type { StageAnswer } from '../../scenario/index.js';
 import { openQuietCluster, takeCounts } from './quiet-cluster.js';
 import type { VirtualStage } from './virtual-stage.js';
 
-/** What one command costs all nodes together. Messages are those between two nodes. */
+/** The cost of one command, summed over all nodes. Only messages between different nodes count. */
 export type Cost = {
-  /** The longest chain of messages that wait for each other, from the request to its answer. */
+  /** Number of sequential message delays from the request to its answer. */
   readonly delays: number;
-  /** Sent before the answer, and their bytes. */
+  /** Number and (below) total size of the messages sent before the answer. */
   readonly messages: number;
   readonly bytes: number;
-  /** Sent because of it later on: how the others learn that it is committed. */
+  /** Number of messages sent afterwards, through which the other nodes learn of the commit. */
   readonly messagesAfter: number;
-  /** Each durable by itself. */
+  /** Number of separate durable writes. */
   readonly writes: number;
 };
 
-/** The messages before the answer as each paper counts them. Of Paxos both phases: each acceptor tells every learner. */
+/**
+ * The number of messages before the answer, according to each protocol's paper. For Paxos this covers both
+ * phases, with each acceptor notifying every learner.
+ */
 export const messagesOnPaper: { readonly [protocol: string]: (nodes: number) => number } = {
   raft: (n) => 2 * (n - 1),
   'multi-paxos': (n) => 2 * (n - 1),
@@ -26,12 +29,12 @@ export const messagesOnPaper: { readonly [protocol: string]: (nodes: number) => 
 };
 const commands = 9;
 const messageMs = 1;
-/** For an answer at most, and for whatever follows it. Ms. */
+/** Maximum wait for an answer, and the time allowed for follow-up messages, in ms. */
 const [answerMs, restMs] = [200_000, 30];
 
 /**
- * What a command costs under a protocol, in virtual time: one at a time, given to a client beside the leader or to another one. A message takes
- * a millisecond and a write none, so the time until the answer is the number of message delays.
+ * Measures the cost of a single command in virtual time, submitted at the leader's node or at another.
+ * Messages take 1 ms and writes take none, so the latency equals the number of message delays.
  */
 export async function measureCost(
   protocol: string,
@@ -40,7 +43,7 @@ export async function measureCost(
 ): Promise<Cost> {
   const costs: Cost[] = [];
   let cluster = await openCluster(protocol, nodes, client, 1);
-  // Another one begins where the first is done for: single-decree Paxos decides once.
+  // Single-decree Paxos decides only once, so it needs a new cluster for each command.
   for (let i = 1; i <= commands; i += 1) {
     costs.push(await cluster.run());
     if (protocol === 'paxos') cluster = await openCluster(protocol, nodes, client, i + 1);
@@ -84,7 +87,8 @@ async function costOf(stage: VirtualStage, client: NodeId, what: 'put' | 'propos
   const answeredMs = stage.nowMs;
   await stage.run(answeredMs + restMs, () => false);
   const { sent, answers, writes } = takeCounts(stage);
-  // What leaves together with another node's answer tells others.
+  // Messages sent together with the reply to a remote client only inform other nodes, so they count as after
+  // the answer.
   const before = sent.filter(
     ({ wallMs, message }) =>
       wallMs < answeredMs - (answers.size === 0 || answers.has(message) ? 0 : messageMs),

@@ -4,27 +4,27 @@ import { runnableProtocols } from '../../facts.js';
 import { parseScript, play } from '../../scenario/index.js';
 import { VirtualStage } from './virtual-stage.js';
 
-/** A graph: how many nodes, and which of their links are cut, each in one direction. */
+/** A network topology: the number of nodes and the directed links that are cut. */
 type Graph = { readonly count: number; readonly cuts: readonly (readonly [from: number, to: number])[] };
 
 const nodesOf = (count: number): readonly number[] => Array.from({ length: count }, (_, i) => i + 1);
 const four = nodesOf(4);
 const pairs = four.flatMap((a) => four.filter((b) => b > a).map((b) => [a, b] as const));
 
-/** Whether a quorum of the four remains of which each has a link to each. */
+/** Returns whether a fully connected quorum of the four nodes remains. */
 function hasQuorum({ cuts }: Graph): boolean {
   return four
     .flatMap((left) => [four.filter((node) => node !== left), four])
     .some((side) => !cuts.some(([a, b]) => side.includes(a) && side.includes(b)));
 }
 
-/** Every way to cut some links of four nodes, in both directions, that leaves a quorum with all of its own. */
+/** Every set of two-way cuts among four nodes that leaves a fully connected quorum. */
 const graphsOfFour = Array.from({ length: 2 ** pairs.length }, (_, graph): Graph => {
   const cut = pairs.filter((_, at) => Math.floor(graph / 2 ** at) % 2 === 1);
   return { count: 4, cuts: cut.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]) };
 }).filter(hasQuorum);
 
-/** A majority with all links among itself; of all others some are cut, one way or both. */
+/** Samples a topology with a fully connected majority. Other links may be cut in one or both directions. */
 function drawGraph(seed: number): Graph {
   const random = seedRandom(seed, 'few links');
   const count = pick(random, [5, 7]);
@@ -37,7 +37,7 @@ function drawGraph(seed: number): Graph {
   return { count, cuts: cuts.filter(() => nextChance(random, chance)) };
 }
 
-/** Plays this, and answers with why it failed. */
+/** Runs a scenario and returns the reason why it failed, or null. */
 async function failureOf(...lines: readonly string[]): Promise<string | null> {
   const script = `${lines.join('\n')}\n`;
   const steps = parseScript(script).map(({ step }) => step);
@@ -48,14 +48,17 @@ async function failureOf(...lines: readonly string[]): Promise<string | null> {
 const cutsOf = ({ cuts }: Graph): string[] => cuts.map(([from, to]) => `cut ${from} -> ${to}`);
 const commits = ['put /x 1 at leader as write', 'run until write answered within 1s'];
 
-/** Drawn graphs: the last three left ZAB without a leader for seconds while votes went by hearsay. */
+/**
+ * Seeds of sampled topologies. The last three are regressions in which ZAB had no leader for seconds because
+ * of relayed votes.
+ */
 const seeds = [1, 2, 3, 4, 5, 22, 41, 43];
 
 // PBFT needs a larger quorum than these graphs leave.
 describe.each(runnableProtocols('log').filter((name) => name !== 'pbft'))(
-  '%s: a quorum that has all links among itself has a leader, and commits',
+  '%s: a fully connected quorum',
   (protocol) => {
-    test('whichever links of four nodes are cut when they start', async () => {
+    test('elects a leader and commits for any such cuts among four nodes', async () => {
       expect(graphsOfFour.length).toBeGreaterThan(20);
       for (const graph of graphsOfFour)
         expect(
@@ -64,7 +67,7 @@ describe.each(runnableProtocols('log').filter((name) => name !== 'pbft'))(
     });
 
     test.each(seeds)(
-      'soon after links to others are cut, also one way, and some know more: graph %i',
+      'elects a leader and commits soon after partial and one-way cuts with uneven logs: graph %i',
       async (seed) => {
         const graph = drawGraph(seed);
         const failure = await failureOf(

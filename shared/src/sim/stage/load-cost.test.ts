@@ -4,7 +4,7 @@ import { messagesOnPaper } from './cost.js';
 import { measureLoad } from './load-cost.js';
 
 test.each(runnableProtocols('log'))(
-  'a hundred commands of %s at once share messages and writes',
+  '%s batches messages and writes for a hundred concurrent commands',
   async (protocol) => {
     const nodes = protocol === 'pbft' ? 4 : 5;
     const { messages, writes } = await measureLoad(protocol, nodes, 100);

@@ -4,12 +4,12 @@ import { openQuietCluster, takeCounts } from './quiet-cluster.js';
 import type { VirtualStage } from './virtual-stage.js';
 
 const commands = 200;
-/** For all answers at most, and for whatever follows them. Ms. */
+/** Maximum wait for all answers, and the time allowed for follow-up messages, in ms. */
 const [answersMs, restMs] = [200_000, 30];
 
 /**
- * What a command costs all nodes on average while `atOnce` are under way, in virtual time: each that is answered makes room for the next one,
- * and the nodes' clients take turns. Messages after the answers are among them.
+ * Measures the average cost per command, summed over all nodes, with `concurrency` commands in flight in
+ * virtual time. The nodes' clients take turns. Messages sent after the answers are included.
  */
 export async function measureLoad(
   protocol: string,
@@ -17,7 +17,7 @@ export async function measureLoad(
   atOnce: number,
 ): Promise<Pick<Cost, 'messages' | 'bytes' | 'writes'>> {
   const { stage, ids } = await openQuietCluster(protocol, nodes, 1);
-  // The first command of a client opens a session.
+  // A client's first command opens a session.
   await play(stage, ids, nodes, nodes);
   takeCounts(stage);
   await play(stage, ids, commands, atOnce);
@@ -41,7 +41,7 @@ async function play(
     if (id === undefined || asked === count) return;
     asked += 1;
     stage.request(id, { op: 'put', path: '/x', value: 'one' }, ({ ok }) => {
-      assert(ok, 'a cluster without faults carries out every command');
+      assert(ok, 'a cluster without faults executes every command');
       answered += 1;
       ask();
     });

@@ -3,21 +3,21 @@ import { type Filter, type HeldMessage, StageError } from '../../scenario/index.
 import { decodeFrame, type Frame } from '../../wire/index.js';
 import type { Scheduler } from '../scheduler.js';
 
-/** How long a message is under way, ms: no randomness, so that a transcript's times can be read. */
+/** Transit time of every message in ms. Constant, so that transcript times are easy to read. */
 const transitMs = 1;
-/** Messages that may be held at once: minutes of heartbeats of the largest cluster. */
+/** Maximum number of held messages: minutes of heartbeats in the largest cluster. */
 const heldMax = 20_000;
 
 type Letter = HeldMessage & { readonly frame: Uint8Array };
 type Rule = { readonly holds: boolean; readonly filter: Filter };
 
-/** Carries frames between nodes, in order, and holds those that it was told to hold. */
+/** Delivers frames between a scenario's nodes in order, and holds those that match a `hold` rule. */
 export class PostOffice {
   readonly #scheduler: Scheduler;
   readonly #protocol: AnyProtocol;
   readonly #deliver: (from: NodeId, to: NodeId, frame: Uint8Array) => void;
   readonly #kinds = new Set<string>();
-  /** The newest that fits a message decides. */
+  /** The newest matching rule decides whether a message is held. */
   #rules: Rule[] = [];
   #held: Letter[] = [];
   #underWay = 0;
@@ -32,12 +32,12 @@ export class PostOffice {
     this.#deliver = deliver;
   }
 
-  /** Messages on their way that nobody holds. */
+  /** Number of messages in transit, excluding held ones. */
   get underWay(): number {
     return this.#underWay;
   }
 
-  /** Of all messages that were ever sent. */
+  /** The kinds of all messages sent so far. */
   get kinds(): ReadonlySet<string> {
     return this.#kinds;
   }
@@ -57,7 +57,7 @@ export class PostOffice {
     this.#rules.push({ holds: true, filter });
   }
 
-  /** Holds such messages no longer, and sends those that were held on their way. */
+  /** Stops holding matching messages and sends those that were held. */
   release(filter: Filter): void {
     if (filter.kinds.length === 0 && filter.from === null && filter.to === null) this.#rules = [];
     else this.#rules.push({ holds: false, filter });
@@ -66,7 +66,10 @@ export class PostOffice {
     for (const letter of letters) this.#carry(letter);
   }
 
-  /** Takes held messages out, hands them over at once, or both: all that fit, or the oldest alone. Throws `StageError` when none fits. */
+  /**
+   * Delivers, copies or drops the matching held messages, or only the oldest if `first` is set. Throws a
+   * `DriverError` if none match.
+   */
   handle(how: 'deliver' | 'copy' | 'drop', filter: Filter, first: boolean): readonly HeldMessage[] {
     const fitting = this.#held.filter((letter) => fits(filter, letter));
     const letters = first ? fitting.slice(0, 1) : fitting;

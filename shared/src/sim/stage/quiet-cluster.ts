@@ -3,7 +3,7 @@ import type { Json } from '../../store/index.js';
 import type { MessageId, TraceEvent } from '../../trace/index.js';
 import { VirtualStage } from './virtual-stage.js';
 
-/** Timers as slow as each protocol lets them be, so that few heartbeats are counted. */
+/** The slowest timers that each protocol allows, so that few heartbeats are counted. */
 const quietElections = { heartbeatMs: 10_000, electionTimeoutMinMs: 30_000, electionTimeoutMaxMs: 60_000 };
 const quietOptions: { readonly [protocol: string]: Json } = {
   raft: quietElections,
@@ -11,10 +11,13 @@ const quietOptions: { readonly [protocol: string]: Json } = {
   zab: { tickMs: 250 },
   pbft: { statusMs: 5_000, viewTimeoutMs: 60_000, viewTimeoutMaxMs: 60_000 },
 };
-/** Until all have links to each other; for every election. Ms. */
+/** Time allowed for all links to come up, and for an election, in ms. */
 const [meetMs, electionMs] = [1_000, 200_000];
 
-/** A cluster to count in, and its nodes, first the leader: a message takes a millisecond, a write none, and there is hardly a heartbeat. */
+/**
+ * Opens a cluster for cost measurements, with 1 ms messages, instant writes and rare heartbeats. Returns its
+ * nodes with the leader first.
+ */
 export async function openQuietCluster(
   protocol: string,
   nodes: number,
@@ -24,7 +27,7 @@ export async function openQuietCluster(
   const ids = await stage.open({ nodes, protocol, seed, options: quietOptions[protocol] ?? {} });
   for (const node of ids) await stage.act({ type: 'slowDisk', node, writeMs: 0 });
   await stage.run(meetMs, () => false);
-  // Nobody leads before there is a value.
+  // Single-decree Paxos has no leader before a value is proposed.
   if (protocol === 'paxos') return { stage, ids };
   const leads = (node: NodeId): boolean => stage.look(node).observation?.leader === node;
   await stage.run(electionMs, () => ids.some(leads));
@@ -33,7 +36,10 @@ export async function openQuietCluster(
   return { stage, ids: [leader, ...ids.filter((id) => id !== leader)] };
 }
 
-/** What nodes have sent each other since this was asked last, what of it came to clients, and how often they have written to disk. */
+/**
+ * Returns, since the last call, the messages sent between nodes, the ids of those delivered to clients, and
+ * the number of disk writes.
+ */
 export function takeCounts(stage: VirtualStage): {
   readonly sent: readonly Extract<TraceEvent, { type: 'sent' }>[];
   readonly answers: ReadonlySet<MessageId>;

@@ -34,7 +34,7 @@ const selection = fc
   .map(([kind, side, node]) => messages(kind, side === null ? {} : { [side]: node }));
 const type = <T extends string>(...types: T[]) => fc.constantFrom(...types);
 
-/** What somebody with the cluster's controls in hand may think of. */
+/** A random step that a user with the cluster's controls could take. */
 const move: fc.Arbitrary<PlainStep> = fc.oneof(
   {
     weight: 8,
@@ -76,7 +76,7 @@ const move: fc.Arbitrary<PlainStep> = fc.oneof(
 );
 
 const lead: PlainStep = { type: 'run', forMs: 300, while: null };
-/** All faults end, a write that was still to fail among them; then all stores become equal. */
+/** Steps that end all faults, including a pending write failure, and wait until all stores are equal. */
 const healing: readonly PlainStep[] = [
   { type: 'heal' },
   { type: 'release', messages: messages() },
@@ -89,7 +89,10 @@ const scenario = fc
   .tuple(cluster, fc.array(move, { minLength: 15, maxLength: 60 }))
   .map(([first, moves]) => [first, lead, ...moves, ...healing]);
 
-/** Plays what can be done of it, and leaves out the rest. Answers with the rule that fell, as a scenario to keep; or null. */
+/**
+ * Runs the steps that are possible and skips the rest. Returns any violation together with a scenario that
+ * reproduces it, or null.
+ */
 async function findFall(steps: readonly Step[], protocol: AnyProtocol): Promise<string | null> {
   const stage = new VirtualStage(() => protocol);
   const player = new Player(stage);
@@ -109,15 +112,15 @@ function known(): AnyProtocol {
   return raft;
 }
 
-describe('whatever somebody does to a cluster', () => {
-  test('no rule falls, and when it is let alone all stores become equal', async () => {
+describe('random scenarios', () => {
+  test('violate no invariant and end with equal stores after healing', async () => {
     const property = fc.asyncProperty(scenario, async (steps) => {
       expect(await findFall(steps, known())).toBeNull();
     });
     await fc.assert(property, { numRuns: runs, seed: 20 });
   });
 
-  test('a broken rule is found, and told as a scenario that repeats it', async () => {
+  test('detect an injected bug and report a scenario that reproduces it', async () => {
     const protocol = withProcess(known(), 'server', (server) => ({
       // Terms and votes never reach the disk.
       step: (state, event) =>
@@ -130,6 +133,6 @@ describe('whatever somebody does to a cluster', () => {
     const { failed, counterexample } = await fc.check(property, { numRuns: 20, seed: 20 });
     expect(failed).toBe(true);
     const [steps = []] = counterexample ?? [];
-    expect(await findFall(steps, protocol)).toMatch(/^promise-needs-disk fell at n\d: .*\ncluster 5 raft/s);
+    expect(await findFall(steps, protocol)).toMatch(/^promise-needs-disk violated at n\d: .*\ncluster 5 raft/s);
   });
 });

@@ -14,13 +14,16 @@ import {
 import { VirtualStage } from './virtual-stage.js';
 
 const root = path.join(import.meta.dirname, '../..');
-/** `QUORATE_REWRITE=1` writes what happens into the files; scenarios that fail stay as they are, and fail. */
+/**
+ * `QUORATE_REWRITE=1` updates the transcripts in the files. Failing scenarios are left unchanged and still
+ * fail.
+ */
 const rewrites = process.env['QUORATE_REWRITE'] === '1';
 
 const files = readdirSync(root, { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.scenario'))
   .sort();
-/** What is written in them is compared each time: that the rest is the same as well, some show. */
+/** Transcripts are always compared, so a sample is enough for the determinism check. */
 const repeated = process.env['QUORATE_FULL'] === '1' ? files : files.filter((_, at) => at % 8 === 0);
 
 async function playSource(source: string) {
@@ -29,8 +32,8 @@ async function playSource(source: string) {
   return { script, played: await play(steps, new VirtualStage()) };
 }
 
-describe('every scenario', () => {
-  test.each(files)('%s happens as it is written', async (file) => {
+describe('scenario files', () => {
+  test.each(files)('%s matches its transcript', async (file) => {
     const source = readFileSync(path.join(root, file), 'utf8');
     const { script, played } = await playSource(source);
     if (rewrites && played.failure === null) {
@@ -40,29 +43,29 @@ describe('every scenario', () => {
     }
   });
 
-  test.each(repeated)('%s happens the same way twice, to the byte', async (file) => {
+  test.each(repeated)('%s gives an identical transcript when run twice', async (file) => {
     const source = readFileSync(path.join(root, file), 'utf8');
     const [first, second] = [await playSource(source), await playSource(source)];
     expect(rewriteScript(source, second.played)).toBe(rewriteScript(source, first.played));
   });
 
-  test('is found: there are some', () => {
+  test('are found in the source tree', () => {
     expect(files.length).toBeGreaterThan(0);
   });
 });
 
-describe('the page about scenarios', () => {
+describe('docs/scenarios.md', () => {
   const page = readFileSync(path.join(root, '../../docs/scenarios.md'), 'utf8');
   const story = /```scenario\n([^`]*)```/.exec(page)?.[1] ?? '';
   const rows = page.split('\n').filter((row) => row.startsWith('| `'));
   const examples = rows.map((row) => /`([^`]+)` \|$/.exec(row)?.[1]?.replace('\\|', '|') ?? row);
 
-  test('tells a story that happens as it is written', async () => {
+  test('has an example scenario that matches its transcript', async () => {
     const { script, played } = await playSource(story);
     expect(describeDifference(script, played) ?? 'as it is written').toBe('as it is written');
   });
 
-  test.each(examples)('gives an example that is understood: %s', (example) => {
+  test.each(examples)('has an example command that parses: %s', (example) => {
     expect(formatStep(parseStep(example))).toBeTypeOf('string');
   });
 
@@ -83,5 +86,5 @@ function refusalOf(command: string): string {
     if (error instanceof ScenarioError) return error.why;
     throw error;
   }
-  throw new Error(`${command} is understood`);
+  throw new Error(`${command} was parsed without an error`);
 }

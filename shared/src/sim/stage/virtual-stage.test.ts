@@ -9,7 +9,7 @@ const raft = findProtocol('raft');
 if (raft === null) throw new Error('there is no raft');
 const known: AnyProtocol = raft;
 
-/** Plays commands, one a line. */
+/** Runs commands, one per line. */
 function played(commands: string, protocol: AnyProtocol = known): Promise<Played> {
   const steps = parseScript(commands).map(({ step }) => step);
   return play(steps, new VirtualStage((name) => (name === protocol.name ? protocol : null)));
@@ -21,22 +21,22 @@ async function failureOf(commands: string, protocol?: AnyProtocol): Promise<stri
   return `step ${failure.step + 1}: ${failure.why}`;
 }
 
-/** The transcript of the last step of a scenario that must not fail. */
+/** Runs a scenario that must pass and returns the transcript of its last step. */
 async function lastTranscript(commands: string): Promise<readonly string[]> {
   const { transcripts, failure } = await played(commands);
   expect(failure).toBeNull();
   return transcripts.at(-1) ?? [];
 }
 
-/** The protocol with its server's effects changed on their way to the host. */
+/** Returns Raft with its server's effects modified. */
 function broken(change: (effects: readonly Effect<unknown>[]) => Effect<unknown>[]): AnyProtocol {
   return withProcess(known, 'server', (server) => ({
     step: (state, event) => change(server.step(state, event)),
   }));
 }
 
-describe('a scenario fails', () => {
-  test('when a rule falls, at that step, with the sentence of the rule', async () => {
+describe('scenario failures', () => {
+  test("reports an invariant violation at its step, with the invariant's description", async () => {
     const hasty = broken((effects) =>
       effects.map((effect) => {
         if (effect.type !== 'send') return effect;
@@ -45,20 +45,20 @@ describe('a scenario fails', () => {
       }),
     );
     const why = await failureOf('cluster 3 raft\nrun 50ms\nquietly run 1s\nheal', hasty);
-    expect(why).toMatch(/^step 3: promise-needs-disk fell at n\d: No server says under a term/);
+    expect(why).toMatch(/^step 3: promise-needs-disk violated at n\d: \w/);
   });
 
-  test("when a node's own code breaks its own rules", async () => {
+  test("reports a failed assertion in a node's code", async () => {
     const faulty = broken((effects) => {
       if (effects.some(({ type }) => type === 'commit')) throw new AssertionFailed('two and two are four');
       return [...effects];
     });
     const why = await failureOf('cluster 3 raft\nrun 1s', faulty);
-    expect(why).toContain("step 2: own-code fell at n2: A node's own code keeps its own rules.");
+    expect(why).toContain("step 2: node-assertion violated at n2: No assertion in a node's code fails.");
     expect(why).toContain('two and two are four');
   });
 
-  test('when stores differ after equal entries', async () => {
+  test('reports stores that differ after applying the same entries', async () => {
     const forgetting = withProcess(known, 'server', (server) => ({
       create: (init) => ({ ...Object(server.create(init)), me: init.self }),
       step: (state, event) =>
@@ -74,101 +74,101 @@ describe('a scenario fails', () => {
       rules: { createChecker: () => ({ rules: [], afterStep: () => null, afterCrash: () => undefined }) },
     };
     const why = await failureOf('cluster 3 raft\nrun until leader\nput /x 1 at 2\nrun 1s', forgetful);
-    expect(why).toContain('step 4: equal-stores fell at n1: Equal entries applied give equal stores.');
+    expect(why).toContain('step 4: equal-stores violated at n1: Applying the same entries produces the same store.');
   });
 
   test.each([
-    ['expect leader', 'expected leader, but nobody leads'],
+    ['expect leader', 'expected leader, but no node leads'],
     ['expect all are leader', 'expected all is leader, but n1 is follower, n2 is follower, n3 is follower'],
     ['expect 2 has reign 3', 'expected 2 has reign 3, but n2 has reign 0'],
-    ['expect leader has reign 3', 'but nobody leads now: write run until leader before'],
-    ['expect 1 follows 2', 'but n1 follows nobody'],
+    ['expect leader has reign 3', 'but there is no leader now: write run until leader first'],
+    ['expect 1 follows 2', 'but n1 follows no leader'],
     ['expect /x = 1 at 3', 'expected /x = 1 at 3, but n3 has no /x'],
     ['expect not /x is absent', 'but n1 has no /x, n2 has no /x, n3 has no /x'],
     ['expect not same log', 'n1 holds no entries beyond 0; n2 holds'],
     ['run until 1 is leader within 20ms', 'waited 20ms for 1 is leader, but n1 is follower'],
-    ['run 1s while not leader', 'expected not leader all the while, but at 234ms n2 leads'],
-  ])('%s: says what it found instead', async (step, why) => {
+    ['run 1s while not leader', 'expected not leader throughout, but at 234ms n2 leads'],
+  ])('describes the actual state when "%s" fails', async (step, why) => {
     expect(await failureOf(`cluster 3 raft\nquietly run 10ms\n${step}`)).toContain(why);
   });
 
   test.each([
     ['crash 4', 'there is no node 4: the cluster has 3'],
-    ['crash leader', 'nobody leads now: write run until leader before'],
-    ['crash nemo', 'nobody is called nemo: write call leader as nemo before'],
-    ['crash minority', 'the cluster has no such side now: write partition or isolate before'],
-    ['crash all but all', 'all but all is nobody now'],
-    ['restart 1', 'n1 is up: only who has crashed can be restarted'],
-    ['crash 1 keeping 1 write', "n1 has 0 writes under way: it can't keep 1"],
+    ['crash leader', 'there is no leader now: write run until leader first'],
+    ['crash nemo', 'no node is called nemo: write call leader as nemo first'],
+    ['crash minority', 'the cluster has no such side now: write partition or isolate first'],
+    ['crash all but all', 'all but all matches no node now'],
+    ['restart 1', 'n1 is up: only a crashed node can be restarted'],
+    ['crash 1 keeping 1 write', "n1 has 0 pending writes: it can't keep 1"],
     ['call 1 2 as pair', '1 2 is n1, n2: name one of them'],
     ['partition 1 2 | 2 3', 'n2 is on two sides: name it once'],
     ['fire heartbeat at 2', 'n2 has no timer heartbeat now: there is election'],
     ['deliver messages', 'no such message is held: none is held at all; write hold before'],
     ['cluster 3 raft', 'there is a cluster already: one for each scenario'],
     ['expect 1 has luck 3', 'nodes of this protocol have no luck: write reign, leader, firstIndex'],
-    ['expect wish answered', 'no request is called wish: write as wish after one'],
-  ])('%s can not be done: it says why, and what to do', async (step, why) => {
+    ['expect write answered', 'no request is called write: write as write after one'],
+  ])('explains why "%s" cannot be performed', async (step, why) => {
     expect(await failureOf(`cluster 3 raft\nquietly run 10ms\n${step}`)).toContain(`step 3: ${why}`);
   });
 
   test.each([
     ['cluster 3 raffle', 'there is no protocol raffle: write paxos or multi-paxos or raft'],
     ['cluster 3 raft {"prevote": true}', 'Raft has no option "prevote": use'],
-  ])('%s opens nothing', async (cluster, why) => {
+  ])('rejects the cluster "%s"', async (cluster, why) => {
     expect(await failureOf(cluster)).toContain(why);
   });
 
   test.each(['/x is absent', 'same log', 'same store'])(
-    'when nobody is up of whom it could hold: %s',
+    'fails "%s" when no node is up',
     async (condition) => {
       const why = await failureOf(`cluster 3 raft\ncrash all\nexpect ${condition}`);
       expect(why).toBe(`step 3: expected ${condition}, but no node is up`);
     },
   );
 
-  test('without a cluster, and does nothing without steps', async () => {
+  test('fails a step without a cluster and passes an empty scenario', async () => {
     const stage = new VirtualStage();
     expect((await play([{ type: 'settle' }], stage)).failure?.why).toContain('there is no cluster yet');
     expect(await play([], stage)).toEqual({ transcripts: [], failure: null });
   });
 
-  test('when a write of a node that is down should fail', async () => {
+  test('rejects a write failure on a node that is down', async () => {
     expect(await failureOf('cluster 3 raft\ncrash 1\nfail write at 1')).toBe(
       'step 3: n1 is down: it writes nothing',
     );
   });
 
-  test('when a node is asked that is down, and when a name is given twice', async () => {
+  test('rejects a request at a node that is down, and a duplicate request name', async () => {
     const down = 'cluster 3 raft\nrun 10ms\ncrash 1\nput /x 1 at 1';
     expect(await failureOf(down)).toBe('step 4: n1 is down: ask another node');
-    const twice = 'cluster 3 raft\nrun 10ms\nput /x 1 at 1 as wish\nput /x 2 at 1 as wish';
-    expect(await failureOf(twice)).toBe('step 4: a request is called wish already: take another name');
+    const twice = 'cluster 3 raft\nrun 10ms\nput /x 1 at 1 as write\nput /x 2 at 1 as write';
+    expect(await failureOf(twice)).toBe('step 4: a request is called write already: choose another name');
   });
 
-  test('when nothing comes to rest in a minute', async () => {
+  test('fails settle if the cluster does not settle within a minute', async () => {
     const slow = 'cluster 3 raft\nslow disk at 1 to 100s\nfire election at 1\nrun 200ms\nsettle';
-    expect(await failureOf(slow)).toContain('messages or writes were still under way after 60000ms');
+    expect(await failureOf(slow)).toContain('messages or writes were still pending after 60000ms');
   });
 
-  test('when it speaks of a kind of message that nobody ever sends: an idle fault is no test', async () => {
+  test('fails if a step names a message kind that is never sent', async () => {
     const why = await failureOf('cluster 3 raft\nhold AppendEntires\nrun until leader');
     expect(why).toContain(
-      'step 2: nobody ever sent a message of kind AppendEntires: there were AppendEntries,',
+      'step 2: no node sent a message of kind AppendEntires: the kinds sent were AppendEntries,',
     );
   });
 
-  test('in a step that is quiet as well', async () => {
+  test('reports a failure in a quiet step', async () => {
     expect(await failureOf('cluster 3 raft\nquietly expect leader')).toContain('step 2: expected leader');
   });
 });
 
-describe('the stage', () => {
-  test('tells nothing of a quiet step', async () => {
+describe('VirtualDriver', () => {
+  test('omits a quiet step from the transcript', async () => {
     const { transcripts } = await played('cluster 3 raft\nquietly run 1s\nrun 1s');
     expect(transcripts.map(({ length }) => length)).toEqual([1, 0, 0]);
   });
 
-  test('holds what it is told to hold, and hands over what it is told to hand over', async () => {
+  test('holds, delivers and drops the selected messages', async () => {
     const held = 'cluster 3 raft\nhold RequestPreVote\nfire election at 1\nsettle\n';
     expect(await lastTranscript(`${held}deliver RequestPreVote to 2`)).toEqual([
       '1ms n1 -> n2: RequestPreVote, delivered',
@@ -182,7 +182,7 @@ describe('the stage', () => {
     ]);
   });
 
-  test('keeps a message of which it hands over a copy', async () => {
+  test('keeps a message held after delivering a copy', async () => {
     const held = 'cluster 3 raft\nhold RequestPreVote\nfire election at 1\nsettle\ncopy messages to 2\n';
     expect(await lastTranscript(`${held}deliver messages to 2`)).toEqual([
       '1ms n1 -> n2: RequestPreVote, delivered',
@@ -190,7 +190,7 @@ describe('the stage', () => {
     ]);
   });
 
-  test('releases a part, and holds the rest', async () => {
+  test('releases the selected messages and holds the rest', async () => {
     const held =
       'cluster 3 raft\nhold messages\nfire election at 1\nsettle\nrelease messages to 2 1\nsettle\n';
     expect(await failureOf(`${held}drop RequestPreVote to 2`)).toContain(
@@ -198,35 +198,35 @@ describe('the stage', () => {
     );
   });
 
-  test('counts what cuts take, and cuts one way where it is told to', async () => {
+  test('cuts links in one direction and counts the dropped messages', async () => {
     const oneWay = 'cluster 3 raft\ncut 1 -> 2 3\nfire election at 1\nsettle\n';
     expect(await lastTranscript(`${oneWay}heal`)).toEqual(['1ms cuts: took 2 messages']);
     const other = 'cluster 3 raft\ncut 2 3 -> 1\nfire election at 1\nsettle\nheal';
     expect(await lastTranscript(other)).toEqual(['1ms cuts: took 2 messages']);
   });
 
-  test('keeps cuts over a restart', async () => {
+  test('keeps cuts across a restart', async () => {
     const lines = await lastTranscript(
       'cluster 3 raft\nrun 10ms\nisolate 1\ncrash 1\nrestart 1\nrun 10ms\nfire election at 1\nsettle',
     );
     expect(lines).toEqual([]);
   });
 
-  test('lets a majority and a minority be named as long as they are apart', async () => {
+  test('resolves majority and minority only while a partition lasts', async () => {
     const lines = await lastTranscript('cluster 5 raft\npartition 2 4\ncrash minority\nrestart down');
     expect(lines).toEqual(['0ms n2 n4: is follower, reign 0']);
     const healed = 'cluster 5 raft\npartition 2 4\nheal\ncrash minority';
     expect(await failureOf(healed)).toContain('the cluster has no such side now');
   });
 
-  test('crashes a node whose disk fails, and calls that no broken rule', async () => {
+  test('crashes a node whose disk fails without reporting a violation', async () => {
     const lines = await lastTranscript(
       'cluster 3 raft\nrun 10ms\nfail write at 1\nfire election at 1\nrun 400ms',
     );
     expect(lines.some((line) => line.includes('n1: crashes: its disk could not write'))).toBe(true);
   });
 
-  test('shows messages of the kinds that it is told to show', async () => {
+  test('shows only the requested kinds of message', async () => {
     const lines = await lastTranscript(
       'cluster 3 raft\nshow RequestPreVoteResponse\nfire election at 1\nrun 3ms',
     );
@@ -234,7 +234,7 @@ describe('the stage', () => {
     expect(lines.some((line) => line.includes('-> n2'))).toBe(false);
   });
 
-  test('answers requests with what became of them', async () => {
+  test("writes each request's result to the transcript", async () => {
     const lines = await lastTranscript(
       'cluster 3 raft\nfire election at 1\nrun until leader\nput /x 1 at 1\nrun 50ms\n' +
         'put /x 2 if version 7 at 1 as late\ncas /x from 1 to 3 at 1\ndelete /y at 1\nget /x at 1\nlist / at 1\nrun 50ms',
@@ -249,7 +249,7 @@ describe('the stage', () => {
     ]);
   });
 
-  test('tells an answer after what it came of', async () => {
+  test('lists an answer after the event that caused it', async () => {
     const lines = await lastTranscript(
       'cluster 3 raft\nfire election at 1\nrun 200ms\nput /x 1 at 1\nrun 50ms',
     );
@@ -260,7 +260,7 @@ describe('the stage', () => {
     expect(answered).toBe((applied ?? 0) + 1);
   });
 
-  test('draws other election timeouts from another seed', async () => {
+  test('samples different election timeouts for different seeds', async () => {
     const first = await played('cluster 3 raft seed 1\nrun until leader');
     const second = await played('cluster 3 raft seed 2\nrun until leader');
     expect(first.transcripts).not.toEqual(second.transcripts);

@@ -32,19 +32,22 @@ import { Scheduler } from '../scheduler.js';
 import { PostOffice } from './post-office.js';
 import { Watch } from './watch.js';
 
-/** How long a write takes unless a step slows the disk down, ms. */
+/** Duration of a write in ms, unless a step slows the disk. */
 const writeMsDefault = 1;
-/** Events in one step of a scenario: more than an hour of the largest cluster's heartbeats is a loop. */
+/**
+ * Maximum number of events in one step. More than an hour of the largest cluster's heartbeats indicates a
+ * loop.
+ */
 const eventsMax = 20_000_000;
 const stageRun = 'scenario';
-/** What a cluster of each kind can be asked. */
+/** The kind of request that each kind of protocol supports, for error messages. */
 const insteadOf: { readonly [kind in ProtocolKind]: string } = {
   log: 'put a value',
   broadcast: 'broadcast a value',
   decision: 'propose a value',
 };
 
-/** All that exists once the cluster has been opened. */
+/** The state that exists once the cluster has been opened. */
 type World = {
   readonly kind: ProtocolKind;
   readonly nodes: ReadonlyMap<NodeId, VirtualNode>;
@@ -53,8 +56,8 @@ type World = {
 };
 
 /**
- * A scenario's stage in virtual time: production hosts, a millisecond for each message and each write, and no randomness
- * but what the nodes themselves draw from the cluster's seed.
+ * Runs scenarios on production runtimes in virtual time. Each message and write takes 1 ms, and the only
+ * randomness comes from the cluster's seed.
  */
 export class VirtualStage implements Stage {
   readonly #protocolOf: (name: string) => AnyProtocol | null;
@@ -77,7 +80,7 @@ export class VirtualStage implements Stage {
   }
 
   async open(spec: ClusterSpec): Promise<readonly NodeId[]> {
-    if (this.#world !== null) throw new StageError('this stage has a cluster already');
+    if (this.#world !== null) throw new StageError('this driver already has a cluster');
     const protocol = this.#protocolOf(spec.protocol);
     if (protocol === null) {
       throw new StageError(
@@ -101,7 +104,7 @@ export class VirtualStage implements Stage {
         return [];
       case 'restart': {
         const node = this.#node(action.node);
-        if (node.up) throw new StageError(`${node.id} is up: only who has crashed can be restarted`);
+        if (node.up) throw new StageError(`${node.id} is up: only a crashed node can be restarted`);
         this.#start(node);
         return [];
       }
@@ -124,7 +127,7 @@ export class VirtualStage implements Stage {
         return [];
       case 'slowClock': {
         const { clock } = this.#node(action.node);
-        if (clock === undefined) throw new StageError(`${action.node} is down: its clock begins anew`);
+        if (clock === undefined) throw new StageError(`${action.node} is down: restart it before slowing its clock`);
         clock.setPace(action.percent / 100);
         return [];
       }
@@ -153,7 +156,7 @@ export class VirtualStage implements Stage {
     if (!node.up) throw new StageError(`${id} is down: ask another node`);
     const { kind } = this.#opened();
     if (kind !== (what === 'propose' ? 'decision' : 'broadcast'))
-      throw new StageError(`${what} is nothing that this protocol can do: ${insteadOf[kind]}`);
+      throw new StageError(`this protocol does not support ${what}: ${insteadOf[kind]}`);
     node.request('propose', encodeValue(value), stageRun, (answer) => {
       if (!answer.ok) return done(answer);
       done({ ok: true, result: what === 'propose' ? choiceOf(answer.result) : null });
@@ -161,7 +164,7 @@ export class VirtualStage implements Stage {
   }
 
   async run(untilMs: number, done: () => boolean): Promise<boolean> {
-    // Time goes on to the end of the step even when nothing is due then.
+    // Advance time to the end of the step even if no event is due.
     this.#scheduler.schedule(untilMs - this.nowMs, () => undefined);
     for (let events = 0; this.fall === null; events++) {
       if (done()) return true;
@@ -175,7 +178,7 @@ export class VirtualStage implements Stage {
   async settle(untilMs: number): Promise<boolean> {
     const { nodes, post } = this.#opened();
     for (;;) {
-      // What is due at this very moment may begin another write.
+      // Events due at this instant may start another write.
       await this.run(this.nowMs, () => false);
       if (this.fall !== null) return false;
       const writes = [...nodes.values()].reduce((sum, { disk }) => sum + disk.writesUnderWay, 0);
@@ -230,7 +233,7 @@ export class VirtualStage implements Stage {
     const post = new PostOffice(scheduler, protocol, (from, to, frame) =>
       nodes.get(to)?.receive(from, frame),
     );
-    // Cuts are the lab's, at the hosts: the links themselves stay up, as those of a room do.
+    // Cuts are injected faults in the runtimes. The links themselves stay up, as in a live room.
     const links = new VirtualLinks(
       scheduler,
       seedRandom(seed, 'links'),
@@ -248,7 +251,7 @@ export class VirtualStage implements Stage {
         onStep: (_node, instance, state, event, effects) => {
           if (instance === serverInstance) watch.afterStep(id, state, event, effects);
         },
-        // A disk that fails crashes its node, as a class may see; anything else is the code's own fault.
+        // A disk failure is an expected crash. Any other failure is a bug.
         onDiskFailure: () => watch.afterCrash(id),
         onFailure: (_node, why, cause) => {
           if (cause instanceof StageError) throw cause;
@@ -272,7 +275,7 @@ export class VirtualStage implements Stage {
     const { writesUnderWay } = node.disk;
     if (survivingWrites > writesUnderWay) {
       throw new StageError(
-        `${node.id} has ${writesUnderWay} writes under way: it can't keep ${survivingWrites}`,
+        `${node.id} has ${writesUnderWay} pending writes: it can't keep ${survivingWrites}`,
       );
     }
     node.crash(survivingWrites);
@@ -300,7 +303,7 @@ export class VirtualStage implements Stage {
   }
 
   #see(events: readonly TraceEvent[]): void {
-    // A node's lab clock begins anew with each life; the machine's goes on.
+    // Use machine time, because a node's cluster time restarts with each incarnation.
     for (const event of events) this.#seen.push({ atMs: event.wallMs, event });
   }
 }

@@ -10,7 +10,7 @@ import type { Fall } from '../../scenario/index.js';
 import { sentenceOf } from '../sentences.js';
 import { StoreDigestChecker } from '../store-digests.js';
 
-/** Looks on after every step of every server, and remembers the first rule that fell. */
+/** Checks the invariants after every server step and records the first violation. */
 export class Watch {
   readonly #checker: InvariantChecker<unknown, unknown>;
   readonly #nowMs: () => number;

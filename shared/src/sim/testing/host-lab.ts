@@ -25,17 +25,20 @@ export type Step = {
 
 export type LabOptions = {
   readonly nodes: number;
-  /** How long a frame is under way, in ms. */
+  /** Transit time of a frame in ms. */
   readonly transitMs?: number;
   readonly flushMs?: number;
   readonly toy?: ToyOptions;
   readonly crypto?: (node: NodeId, scheduler: Scheduler) => Crypto;
   readonly host?: Partial<HostOptions>;
-  /** What the network does to a frame; false drops it. */
+  /** Called for each frame. Returning false drops it. */
   readonly passes?: (from: NodeId, to: NodeId, frame: Uint8Array) => boolean;
 };
 
-/** Signs with its name and the bytes, at once: nobody forges it, and a changed statement shows. */
+/**
+ * Synchronous test crypto whose signature is the signer's name and the signed bytes, so that any change is
+ * detected.
+ */
 export function honestCrypto(self: NodeId): Crypto {
   const seal = (signer: NodeId, bytes: Uint8Array): string => `${signer}:${bytes.join()}`;
   const encode = (text: string): Uint8Array => Uint8Array.from(text, (letter) => letter.charCodeAt(0));
@@ -49,7 +52,10 @@ export function honestCrypto(self: NodeId): Crypto {
 
 export const labRun = 'run1';
 
-/** One node of a lab: its disk outlives its hosts. All that its Processes went through is written down here. */
+/**
+ * One node of a `RuntimeHarness`. Its disk survives crashes, and it records every step, trace event and
+ * failure.
+ */
 export class LabNode {
   readonly id: NodeId;
   readonly disk: MemoryDisk;
@@ -62,7 +68,7 @@ export class LabNode {
   readonly violations: string[] = [];
   readonly indications: unknown[] = [];
   readonly notices: Notice[] = [];
-  /** Links that are asked for, each with its owner. */
+  /** The requested links, each as its owner and peer. */
   readonly wishes = new Set<string>();
 
   constructor(id: NodeId, lab: Lab) {
@@ -83,14 +89,14 @@ export class LabNode {
     return this.#host !== null;
   }
 
-  /** Starts a host, without a run. */
+  /** Starts a runtime without any run. */
   boot(): void {
     this.life += 1;
     this.#host = new Host({ self: this.id, life: this.life, ...this.#options() });
     for (const peer of this.#lab.nodes) if (peer.id !== this.id) this.#host.peerUp(peer.id);
   }
 
-  /** Another host goes on from an image of this node's. Throws `ImageError`. */
+  /** Replaces the runtime with one restored from a checkpoint. Throws a `CheckpointError` if that fails. */
   goOn(image: Uint8Array): void {
     const read = readImage(image);
     this.#host = new Host({ ...this.#options(), self: read.self, life: read.life });
@@ -113,7 +119,7 @@ export class LabNode {
     };
     return {
       createRun,
-      // Another one for each node and life: equal ones would time out together for ever.
+      // A different seed for each node and incarnation, because equal seeds would time out together forever.
       seed: life * 1_000 + nodes.indexOf(this),
       ports: {
         disk: this.disk,
@@ -148,17 +154,17 @@ export class LabNode {
     this.#host?.receive(from, frame);
   }
 
-  /** Has the node's Process carry out these effects, as if a message of an outsider had told it to. */
+  /** Makes the node's `Process` return these effects, by sending it a `do` message. */
   do(effects: readonly ToyEffect[], instance = 'server'): void {
     this.hear('puppeteer', { type: 'do', effects }, instance);
   }
 
-  /** Has a message reach the node at once, as if `from` had sent it. */
+  /** Delivers a message to the node immediately, as if `from` had sent it. */
   hear(from: NodeId, message: unknown, instance = 'server', run = labRun): void {
     this.receive(from, messageFrame(message, instance, run));
   }
 
-  /** Sends a text from this node's server to another's. */
+  /** Sends a text from this node's server to another node's server. */
   say(to: LabNode, text: string): void {
     this.do([{ type: 'send', to: to.id, message: { type: 'say', text } }]);
   }
@@ -169,7 +175,7 @@ export class LabNode {
     return answers;
   }
 
-  /** The events of a type that reached the Process, oldest first. */
+  /** Returns the events of one type that the `Process` has received, oldest first. */
   seen<Type extends ProcessEvent<ToyMessage>['type']>(
     type: Type,
     instance = 'server',
@@ -181,7 +187,7 @@ export class LabNode {
     >[];
   }
 
-  /** The texts that were said to the node, oldest first. */
+  /** Returns the texts that the node has received, oldest first. */
   texts(): string[] {
     return this.seen('deliver').flatMap(({ message }) => {
       if (message.type === 'claim') return [message.claim.body.text];
@@ -189,7 +195,7 @@ export class LabNode {
     });
   }
 
-  /** The trace so far, with what has not been handed on yet. */
+  /** Returns the trace events of one type that have been flushed so far. */
   traced<Type extends TraceEvent['type']>(type: Type): Extract<TraceEvent, { type: Type }>[] {
     return this.trace.filter((event) => event.type === type) as Extract<TraceEvent, { type: Type }>[];
   }
@@ -197,7 +203,7 @@ export class LabNode {
 
 let outsiderMessages = 0;
 
-/** A frame as an outsider would make it; each has a number of its own. */
+/** Encodes a message frame from outside the harness, with a unique message number. */
 export function messageFrame(body: unknown, to = 'server', run = labRun): Uint8Array {
   outsiderMessages += 1;
   return encodeFrame({
@@ -212,7 +218,10 @@ export function messageFrame(body: unknown, to = 'server', run = labRun): Uint8A
   });
 }
 
-/** Hosts of the toy protocol on virtual time, joined by ordered links. */
+/**
+ * A test harness that runs several runtimes in virtual time over ordered links, by default with the toy
+ * protocol.
+ */
 export class Lab {
   readonly scheduler = new Scheduler();
   readonly options: LabOptions;
@@ -248,19 +257,19 @@ export class Lab {
     node.host.startRun({ run: labRun, protocol: toyProtocol, voters, options, instances, ...spec }, ready);
   }
 
-  /** Lets so much virtual time pass. */
+  /** Advances virtual time. */
   run(forMs: number): void {
     const untilMs = this.scheduler.nowMs + forMs;
     this.scheduler.schedule(forMs, () => undefined);
     while (this.scheduler.runNext(untilMs));
   }
 
-  /** The machines stand still for so long: what was due meanwhile comes late, all of it at once. */
+  /** Simulates the machines sleeping: their clocks jump ahead without any callback running. */
   sleep(forMs: number): void {
     this.#asleepMs += forMs;
   }
 
-  /** The same on machines whose clocks stand still while they sleep: their date alone goes on. */
+  /** Simulates sleep on machines whose monotonic clock stops, so that only the date advances. */
   standStill(forMs: number): void {
     this.#stoodStillMs += forMs;
   }
@@ -271,7 +280,7 @@ export class Lab {
     return { nowMs, dateMs: () => nowMs() + this.#stoodStillMs, schedule: clock.schedule };
   }
 
-  /** The network: takes a frame, and hands it over once it has crossed. There is no link to who is no node of the lab. */
+  /** Delivers a frame after the transit time. Returns false if the receiver is not a node of the harness. */
   carry(from: NodeId, to: NodeId, frame: Uint8Array): boolean {
     const passes = this.options.passes?.(from, to, frame) ?? true;
     const receiver = this.nodes.find(({ id }) => id === to);

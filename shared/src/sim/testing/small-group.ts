@@ -1,4 +1,4 @@
-/** Options of PBFT under which some hundred steps hold checkpoints, full windows and view changes. */
+/** PBFT options that produce checkpoints, full windows and view changes within a few hundred steps. */
 export const smallGroup = {
   checkpointInterval: 4,
   window: 8,

@@ -14,7 +14,7 @@ import {
   seedRandom,
 } from '../../core/index.js';
 
-/** A toy's message to another. `do` makes a puppet of the receiver: it answers with exactly these effects. */
+/** A message of the toy protocol. `do` makes the receiver return exactly the given effects. */
 export type ToyMessage =
   | { readonly type: 'say'; readonly text: string }
   | { readonly type: 'do'; readonly effects: readonly ToyEffect[] }
@@ -29,16 +29,16 @@ export type ToyMessage =
     }
   | { readonly type: 'answer'; readonly request: RequestId; readonly result: Uint8Array };
 
-/** A statement that may hold another's. */
+/** A signed statement that may contain another. */
 export type Claim = { readonly text: string; readonly inner: Signed<Claim> | null };
 export type ToyEffect = Effect<ToyMessage>;
 
-/** `on`: effects that answer each event of a type, by the event's type. */
+/** Options of the toy protocol. `on` gives the effects to return for each event type. */
 export type ToyOptions = {
   readonly on?: { readonly [event: string]: readonly ToyEffect[] };
 };
 
-/** All that a toy remembers; enough of it that two histories seldom end in the same state. */
+/** The state of a toy process. It records enough that different histories rarely give the same state. */
 export type ToyState = {
   readonly self: string;
   readonly on: { readonly [event: string]: readonly ToyEffect[] };
@@ -54,7 +54,7 @@ export type ToyState = {
 
 type ToyEvent = ProcessEvent<ToyMessage>;
 
-/** A role that no toy has by itself: it makes `observe` throw, as a broken rule of a Process would. */
+/** A role that makes `observe` throw, like a failed assertion in a `Process`. */
 const unshowable = 'unshowable';
 
 function create({ self, options, seed }: { self: string; options: ToyOptions; seed: number }): ToyState {
@@ -183,7 +183,7 @@ function signedParts(message: ToyMessage): Signed<unknown>[] {
   return parts;
 }
 
-/** A protocol without a purpose: its Processes do what they are told, so that tests can see what the host makes of it. */
+/** A test protocol whose processes return whatever effects a test requests, for testing the runtime. */
 export const toyProtocol: Protocol<ToyState, ToyState, ToyMessage, ToyOptions> = {
   name: 'best-effort',
   kind: 'log',

@@ -24,7 +24,10 @@ const shown: Observation = {
 
 const suspicion = (type: string, node: NodeId): ToyEffect => ({ type: 'indicate', output: { type, node } });
 
-/** Suspects everybody until a link says otherwise. Told to `guess`, it indicates nonsense. */
+/**
+ * A detector that suspects every node until its link is up. It outputs any text it receives as a suspicion
+ * type, so `guess` is invalid output.
+ */
 const toyDetector: Process<DetectorState, ToyMessage, ToyOptions> = {
   create: ({ self, voters }) => ({ others: voters.filter((node) => node !== self) }),
   step: ({ others }, event) => {
@@ -44,7 +47,7 @@ const toyDetector: Process<DetectorState, ToyMessage, ToyOptions> = {
   observe: () => shown,
 };
 
-/** Indicates every text that it is told: a broadcast of one. */
+/** A trivial broadcast that outputs every text it receives. */
 const toyBroadcast: Process<object, ToyMessage, ToyOptions> = {
   create: () => ({}),
   step: (_state, event) =>
@@ -54,7 +57,7 @@ const toyBroadcast: Process<object, ToyMessage, ToyOptions> = {
   observe: () => shown,
 };
 
-/** The toy protocol on top of a detector, its client and its server both on top of a broadcast. */
+/** The toy protocol in layers: its server uses a detector, and both server and client use a broadcast. */
 export const toyStack: AnyProtocol = {
   ...toyProtocol,
   parseMessage: (body, to) => {

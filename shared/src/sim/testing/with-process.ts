@@ -2,7 +2,9 @@ import type { AnyProtocol, Process } from '../../core/index.js';
 
 type AnyProcess = Process<unknown, unknown, unknown>;
 
-/** The protocol with one of its Processes changed: what a test breaks, or looks into. */
+/**
+ * Returns a copy of the protocol with one process modified, so that a test can inject a bug or observe it.
+ */
 export function withProcess(
   protocol: AnyProtocol,
   name: 'server' | 'client',

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { Calendar } from './calendar.js';
 
-describe('the calendar', () => {
-  it('calls what is due by its time, and in the order in which it was added', () => {
+describe('CalendarQueue', () => {
+  it('runs callbacks in order of due time and then of insertion', () => {
     const calendar = new Calendar();
     const called: string[] = [];
     for (const [afterMs, name] of [
@@ -21,7 +21,7 @@ describe('the calendar', () => {
     expect(calendar.nowMs).toBe(110);
   });
 
-  it('calls what is added meanwhile, at the same moment too', () => {
+  it('runs callbacks that other callbacks schedule, including those for the same time', () => {
     const calendar = new Calendar();
     const called: number[] = [];
     calendar.add(5, () => {

@@ -1,6 +1,6 @@
 /**
- * What is due when, by whole milliseconds, in the order in which it was added: to add and to take costs the same whether a
- * hundred or a million wait, which a heap's does not.
+ * A timer queue with one bucket per millisecond, each in insertion order. Unlike a heap, it adds and removes
+ * in constant time however many callbacks are pending.
  */
 export class Calendar {
   readonly #days = new Map<number, (() => void)[]>();
@@ -10,7 +10,7 @@ export class Calendar {
     return this.#nowMs;
   }
 
-  /** `afterMs` is rounded to whole milliseconds. */
+  /** Schedules a callback. `afterMs` is rounded to whole milliseconds. */
   add(afterMs: number, callback: () => void): void {
     const dueMs = this.#nowMs + Math.round(afterMs);
     const day = this.#days.get(dueMs);
@@ -18,12 +18,12 @@ export class Calendar {
     else day.push(callback);
   }
 
-  /** Calls what is due by then, and what that adds, in order. */
+  /** Advances time by `forMs` and runs the callbacks that become due, including those that they schedule. */
   runFor(forMs: number): void {
     const untilMs = this.#nowMs + forMs;
     for (;;) {
       const day = this.#days.get(this.#nowMs);
-      // It grows while what is due adds more for the same moment.
+      // The bucket can grow during the loop, when a callback schedules another for the same time.
       for (let i = 0; day !== undefined && i < day.length; i++) day[i]?.();
       this.#days.delete(this.#nowMs);
       if (this.#nowMs >= untilMs) return;

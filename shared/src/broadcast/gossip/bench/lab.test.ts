@@ -4,7 +4,7 @@ import { Lab, type LabNode } from './lab.js';
 import { measureCell, rowsOf } from './table.js';
 import { conditions, runFanOut, runOverlay, shapeOf } from './trial.js';
 
-/** A whole overlay of small tabs, with anti-entropy as in a room. */
+/** Creates a settled overlay with the default options, which include anti-entropy. */
 function overlay(nodes: number, seed: number, options = {}): Lab {
   const lab = new Lab({
     nodes,
@@ -24,11 +24,11 @@ function neighboursOf({ state }: LabNode): readonly string[] {
 
 describe('a stable overlay', () => {
   it.each([10, 100])(
-    'of %i nodes is connected and symmetric, and everything reaches everybody over a tree',
+    'with %i nodes is connected and symmetric, and delivers every broadcast to all nodes over a tree',
     (nodes) => {
       const { shape, stable, stableFlooding } = runOverlay({ nodes, seed: 1, failing: 0.3 });
       expect(shape).toMatchObject({ connected: 1, spanned: 1, asymmetric: 0 });
-      // A spanning tree has a link less than it has nodes: two random ones more are still no hundredth.
+      // A spanning tree has one link fewer than it has nodes. Allow a few extra links.
       expect(shape.treeLinks).toBeGreaterThanOrEqual(1);
       expect(shape.treeLinks).toBeLessThan(1.05);
       expect(stable.reliabilityMin).toBe(1);
@@ -38,7 +38,7 @@ describe('a stable overlay', () => {
     },
   );
 
-  it('is the same for the same seed, and another for another', () => {
+  it('gives identical results for the same seed and different results for another', () => {
     const run = (seed: number): string => JSON.stringify(runOverlay({ nodes: 10, seed, failing: 0.5 }));
     expect(run(1)).toBe(run(1));
     expect(run(1)).not.toBe(run(2));
@@ -47,7 +47,7 @@ describe('a stable overlay', () => {
 
 describe('mass failure', () => {
   it.each([0.3, 0.5, 0.8])(
-    'of %f of the nodes: the others repair views and tree, and reach each other again',
+    'repairs the views and the tree after a fraction of %f of the nodes fails',
     (failing) => {
       const { healed, healedShape } = runOverlay({ nodes: 100, seed: 1, failing });
       expect(healedShape).toMatchObject({ connected: 1, spanned: 1, asymmetric: 0 });
@@ -56,7 +56,7 @@ describe('mass failure', () => {
     },
   );
 
-  it('what was said while half of the nodes failed reaches all others in the end, by anti-entropy', () => {
+  it('eventually delivers broadcasts sent during the failure of half the nodes, through anti-entropy', () => {
     const lab = overlay(60, 3);
     lab.fail(0.5);
     const spreads = Array.from({ length: 5 }, () => {
@@ -70,13 +70,13 @@ describe('mass failure', () => {
   });
 });
 
-describe('an asymmetric link', () => {
-  it('is noticed by the end that hears nothing, which the other then hears of', () => {
+describe('a one-way link failure', () => {
+  it('is detected by the end that receives nothing, after which both ends drop the link', () => {
     const lab = overlay(20, 4);
     const [a] = lab.nodes;
     const b = a === undefined ? undefined : neighboursOf(a)[0];
     const other = lab.nodes.find(({ id }) => id === b);
-    if (a === undefined || other === undefined) throw new Error('a node has a neighbour');
+    if (a === undefined || other === undefined) throw new Error('the first node has no neighbour');
     lab.cuts.add(`${a.id} ${other.id}`);
     const isOver = (): boolean => !neighboursOf(a).includes(other.id) && !neighboursOf(other).includes(a.id);
     for (let ms = 0; ms < 6_000 && !isOver(); ms += 100) lab.runFor(100);
@@ -88,8 +88,8 @@ describe('an asymmetric link', () => {
   });
 });
 
-describe('two partitions', () => {
-  it('find together again once the cut has healed, though every view is full, and get what they had missed', () => {
+describe('a network partition', () => {
+  it('merges the two sides after healing even though their views are full, and delivers missed broadcasts', () => {
     const lab = overlay(24, 5);
     const side = ({ id }: LabNode): boolean => Number(id.slice(1)) % 2 === 0;
     for (const from of lab.nodes) {
@@ -113,8 +113,8 @@ describe('two partitions', () => {
   });
 });
 
-describe('the table', () => {
-  it('has a line for each way and moment, with fan-out gossip beside', () => {
+describe('the benchmark table', () => {
+  it('has one row for each algorithm and phase, including fan-out gossip', () => {
     const rows = rowsOf([measureCell(10, 0.3, [1], () => undefined)]);
     expect(rows.map(({ when, how }) => `${when}: ${how}`)).toEqual([
       'stable: plumtree',
@@ -128,7 +128,7 @@ describe('the table', () => {
     ]);
   });
 
-  it('fan-out gossip costs several payloads a node', () => {
+  it('shows that fan-out gossip sends several payloads per node', () => {
     const { stable } = runFanOut({ nodes: 100, seed: 1, failing: 0.3 });
     expect(stable.reliability).toBeGreaterThan(0.95);
     expect(stable.redundancy).toBeGreaterThan(5);

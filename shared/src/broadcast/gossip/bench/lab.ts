@@ -16,23 +16,29 @@ import type { GossipState } from '../state.js';
 import { Calendar } from './calendar.js';
 
 type GossipEvent = ProcessEvent<GossipMessage>;
-/** An event without the time, which the lab adds. */
+/** A process event without its timestamp, which the network adds. */
 type EventBody = GossipEvent extends infer E ? (E extends GossipEvent ? Omit<E, 'now'> : never) : never;
 
 export type LabOptions = {
   readonly nodes: number;
   readonly seed: number;
   readonly options: GossipOptions;
-  /** One way, drawn for each pair from [min, max], and the same for all it carries, so that nothing overtakes. */
+  /**
+   * Range of the one-way latency. Each pair of nodes gets a fixed random latency from it, so that messages
+   * are never reordered.
+   */
   readonly latencyMinMs: number;
   readonly latencyMaxMs: number;
-  /** How long it takes until a neighbour's failure shows, and until a try to reach who is gone has failed. */
+  /** Time until a neighbour's crash is detected, and until a connection attempt to a crashed node fails. */
   readonly detectionMs: number;
-  /** How long after one node the next one joins. */
+  /** Interval between the starts of consecutive nodes. */
   readonly joinEveryMs: number;
-  /** Anybody can send to anybody, and knows all: fan-out gossip's world. */
+  /** If true, every node knows all others and can send to them without a link, as fan-out gossip assumes. */
   readonly isOpen: boolean;
-  /** Each begins with all nodes as its contacts, as the voters of a run do; else with one that joined before it. */
+  /**
+   * If true, each node starts with all nodes as contacts, like the voters of a run. Otherwise it knows one
+   * node that joined earlier.
+   */
   readonly knowsAll?: boolean;
 };
 
@@ -41,22 +47,22 @@ export type LabNode = {
   readonly index: number;
   state: GossipState;
   isUp: boolean;
-  /** Peers that there is a link to, and those that this end wants one to. */
+  /** The peers that this node is connected to. `wants` holds those to which it has requested a link. */
   readonly links: Set<NodeId>;
   readonly wants: Set<NodeId>;
-  /** What counts of each timer: its newest setting. */
+  /** The latest version of each timer. Callbacks from earlier versions are ignored. */
   readonly settings: Map<string, number>;
 };
 
-/** What came of one broadcast. */
+/** Statistics for one broadcast: the nodes that delivered it, the payloads sent and the largest hop count. */
 export type Spread = { delivered: number; payloads: number; lastHop: number };
 
-/** Messages sent, by kind. */
+/** The number of messages sent, by kind. */
 export type Counts = { payload: number; ihave: number; graft: number; prune: number; membership: number };
 
 /**
- * Thousands of gossip Processes in virtual time, without hosts: links with latency that come up when they are asked for,
- * no loss, and nodes that fail all at once. One seed, one run, to the byte.
+ * A lightweight, deterministic simulator that runs thousands of gossip processes in virtual time without
+ * runtimes. Links have latency, open on request and lose no messages. Many nodes can be failed at once.
  */
 export class Lab {
   readonly nodes: readonly LabNode[];
@@ -66,7 +72,7 @@ export class Lab {
   readonly #ids: readonly NodeId[];
   readonly #calendar = new Calendar();
   readonly #random: RandomState;
-  /** Directions, `from to`, in which nothing arrives, though the link stands. */
+  /** The directions, as `from to`, in which messages are dropped although the link stays up. */
   readonly cuts = new Set<string>();
   readonly #spreads = new Map<string, Spread>();
   #settings = 0;
@@ -103,11 +109,14 @@ export class Lab {
     this.#calendar.runFor(forMs);
   }
 
-  /** Broadcasts at this node, or at one drawn from those that are up. Answers with what comes of it as time goes on. */
+  /**
+   * Broadcasts from the given node, or from a random running one. Returns statistics that keep updating as
+   * time advances.
+   */
   broadcast(from?: LabNode): Spread {
     const { up } = this;
     const node = from ?? up[nextInt(this.#random, 0, up.length - 1)];
-    if (node === undefined) throw new RangeError('nobody is up');
+    if (node === undefined) throw new RangeError('no node is running');
     const spread: Spread = { delivered: 0, payloads: 0, lastHop: 0 };
     const { origin } = node.state;
     const { incarnation, nextSequence: sequence } = origin;
@@ -121,7 +130,7 @@ export class Lab {
     return spread;
   }
 
-  /** Of the nodes that are up this part, 0 to 1, fails at once. */
+  /** Crashes the given fraction (0 to 1) of the running nodes at once. */
   fail(part: number): void {
     const left = [...this.up];
     const count = Math.round(left.length * part);
@@ -131,7 +140,7 @@ export class Lab {
     }
   }
 
-  /** Ends a node. Its neighbours notice after a while. */
+  /** Crashes a node. Its neighbours detect the crash after `detectionMs`. */
   crash(node: LabNode): void {
     node.isUp = false;
     node.settings.clear();
@@ -143,14 +152,14 @@ export class Lab {
     }
   }
 
-  /** Starts a node that has crashed, with what its disk holds. */
+  /** Restarts a crashed node with its persisted incarnation number. */
   restart(node: LabNode): void {
     const { incarnation } = node.state.origin;
     node.state = this.#create(node.id, node.index);
     this.#start(node, { ...emptyDisk, values: { incarnation } });
   }
 
-  /** Lets all nodes of an overlay flood, or go by their trees again; the trees stay as they are. */
+  /** Switches all overlay nodes between flooding and Plumtree without changing their trees. */
   setFlooding(floods: boolean): void {
     for (const { state } of this.nodes) if (state.kind === 'overlay') state.tree.floods = floods;
   }
@@ -175,7 +184,7 @@ export class Lab {
 
   #node(id: NodeId): LabNode {
     const node = this.#byId.get(id);
-    if (node === undefined) throw new RangeError(`there is no ${id}`);
+    if (node === undefined) throw new RangeError(`unknown node ${id}`);
     return node;
   }
 
@@ -185,7 +194,7 @@ export class Lab {
 
   #handle(node: LabNode, body: EventBody): void {
     if (!node.isUp) return;
-    // Not a copy: there are millions.
+    // Mutate the event instead of copying it, because there are millions.
     const event = Object.assign(body, { now: this.#calendar.nowMs }) as GossipEvent;
     const effects = gossipServer.step(node.state, event);
     for (const effect of effects) this.#carryOut(node, effect, event);
@@ -255,7 +264,10 @@ export class Lab {
     }
   }
 
-  /** The same for both directions of a pair: a hash of the two and the seed, spread over the range. */
+  /**
+   * Returns the latency between two nodes, derived from a hash of the pair and the seed. It is the same in
+   * both directions.
+   */
   #latencyMs(a: LabNode, b: LabNode): number {
     const { latencyMinMs, latencyMaxMs, seed } = this.#options;
     let hash = Math.imul(Math.min(a.index, b.index) + 1, 0x9e3779b1) ^ Math.imul(seed, 0x27d4eb2f);
@@ -270,7 +282,7 @@ export class Lab {
     node.wants.add(peer.id);
     if (node.links.has(peer.id)) return;
     const { detectionMs } = this.#options;
-    // A link is made in a round trip.
+    // Opening a link takes one round trip.
     const afterMs = peer.isUp ? 2 * this.#latencyMs(node, peer) : detectionMs;
     this.#later(afterMs, () => {
       if (!node.isUp || !node.wants.has(peer.id) || node.links.has(peer.id)) return;
@@ -282,7 +294,7 @@ export class Lab {
     });
   }
 
-  /** A link that neither end wants ends, after what is under way on it. */
+  /** Closes a link that neither end wants, after the messages in flight have arrived. */
   #disconnect(node: LabNode, peer: LabNode): void {
     node.wants.delete(peer.id);
     this.#later(this.#latencyMs(node, peer), () => {

@@ -1,6 +1,6 @@
 import { type FanOutTrial, type Figures, mean, type OverlayTrial, runFanOut, runOverlay } from './trial.js';
 
-/** One size of overlay and one part of it that fails, over some seeds. */
+/** The benchmark results for one overlay size and one fraction of failing nodes, over several seeds. */
 export type Cell = {
   readonly nodes: number;
   readonly failing: number;
@@ -8,10 +8,16 @@ export type Cell = {
   readonly fanOut: readonly FanOutTrial[];
 };
 
-/** One line of the table: means over seeds, `reliabilityMin` the worst of all broadcasts. */
+/**
+ * One row of the benchmark table. Values are means over the seeds, except `reliabilityMin`, which is the
+ * worst of all broadcasts.
+ */
 export type Row = Figures & {
   readonly nodes: number;
-  /** `stable`, or the part that has failed, before (`at once`) and after the overlay was repaired (`healed`). */
+  /**
+   * The phase: `stable`, or the fraction of failed nodes, either before (`at once`) or after (`healed`) the
+   * overlay was repaired.
+   */
   readonly when: string;
   readonly how: 'plumtree' | 'flooding' | 'fan-out';
 };
@@ -32,7 +38,10 @@ export function measureCell(
   return { nodes, failing, overlay, fanOut };
 }
 
-/** The lines of one size: the stable overlay, which is the same whatever fails later, once; then each part that fails. */
+/**
+ * Returns the table rows for one overlay size: the stable overlay once, followed by each fraction of failing
+ * nodes.
+ */
 export function rowsOf(cells: readonly Cell[]): readonly Row[] {
   const [first] = cells;
   if (first === undefined) return [];

@@ -1,25 +1,30 @@
 import { type GossipOptions, parseOptions } from '../options.js';
 import { type Counts, Lab, type LabOptions, type Spread } from './lab.js';
 
-/** What some broadcasts came to, means over them. */
+/** Metrics for a series of broadcasts, averaged over the series. */
 export type Figures = {
   readonly broadcasts: number;
-  /** The part of the nodes that are up which a broadcast reached, 0 to 1: the mean, and the worst. */
+  /**
+   * The mean fraction (0 to 1) of running nodes that a broadcast reached. `reliabilityMin` is the worst case.
+   */
   readonly reliability: number;
   readonly reliabilityMin: number;
-  /** Relative message redundancy: payloads for each node that was reached, the sender aside, less one (Plumtree's metric). */
+  /** Relative message redundancy, as in the Plumtree paper: payloads sent per receiving node, minus one. */
   readonly redundancy: number;
-  /** Hops of the last delivery. */
+  /** The hop count of the last delivery. */
   readonly lastHop: number;
-  /** IHAVE, GRAFT and PRUNE messages a broadcast and node. */
+  /** The number of IHAVE, GRAFT and PRUNE messages per broadcast and node. */
   readonly control: number;
 };
 
-/** One network of one size, before and after a part of its nodes fails; each figure beside flooding's on the same overlay. */
+/**
+ * Metrics for one network before and after some of its nodes fail, for both Plumtree and flooding on the same
+ * overlay.
+ */
 export type OverlayTrial = {
   readonly stable: Figures;
   readonly stableFlooding: Figures;
-  /** Broadcasts within the time that it takes to notice a failure. */
+  /** Metrics for the broadcasts sent before the failures are detected. */
   readonly atOnce: Figures;
   readonly healed: Figures;
   readonly healedFlooding: Figures;
@@ -27,17 +32,23 @@ export type OverlayTrial = {
   readonly healedShape: Shape;
 };
 
-/** Fan-out gossip with all members known: at first, with failures that nobody knows of, and among those that are left. */
+/**
+ * Metrics for fan-out gossip with full membership: before any failures, with undetected failures, and among
+ * the survivors.
+ */
 export type FanOutTrial = { readonly stable: Figures; readonly atOnce: Figures; readonly healed: Figures };
 
-/** What the overlay looks like. */
+/** Structural properties of the overlay. */
 export type Shape = {
-  /** Nodes that can be reached from the first over active views, and over eager links, in parts of all. */
+  /**
+   * The fraction of nodes reachable from the first through active views. `spanned` is the same for eager
+   * links.
+   */
   readonly connected: number;
   readonly spanned: number;
-  /** Pairs of neighbours of which one does not have the other. */
+  /** The number of neighbour relations that exist in only one direction. */
   readonly asymmetric: number;
-  /** Eager links, by nodes less one: 1 for a spanning tree. */
+  /** The number of eager links divided by (nodes - 1). It is 1 for a spanning tree. */
   readonly treeLinks: number;
   readonly neighboursMean: number;
 };
@@ -45,17 +56,20 @@ export type Shape = {
 export type TrialSize = {
   readonly nodes: number;
   readonly seed: number;
-  /** The part that fails, 0 to 1. */
+  /** The fraction of nodes that fail, from 0 to 1. */
   readonly failing: number;
 };
 
-/** How long everything takes, ms of virtual time, and how much of it there is. */
+/**
+ * The durations of the benchmark's phases in milliseconds of virtual time, and the number of broadcasts in
+ * each.
+ */
 export const plan = {
   settleMs: 20_000,
   everyMs: 1_000,
-  /** After the last broadcast, until it is counted. */
+  /** Time to wait after the last broadcast before collecting results. */
   drainMs: 5_000,
-  /** Broadcasts that form the tree, and those that are measured. */
+  /** The number of warm-up broadcasts that form the tree. `measured` is the number that are measured. */
   forming: 15,
   measured: 20,
   flooded: 5,
@@ -66,7 +80,10 @@ export const plan = {
 
 export const conditions = { latencyMinMs: 10, latencyMaxMs: 50, detectionMs: 1_000 } as const;
 
-/** Anti-entropy is off: what it repairs would hide what the tree missed. Failures show as links that end, not by keepalives. */
+/**
+ * The gossip options for the benchmark. Anti-entropy is off, because its repairs would hide what the tree
+ * missed. Failures are detected by links closing, not by keepalives.
+ */
 export const benchOptions: GossipOptions = parseOptions({ antiEntropyMs: 0, keepaliveMs: 5_000 });
 
 export function runOverlay({ nodes, seed, failing }: TrialSize): OverlayTrial {
@@ -103,7 +120,7 @@ function labOptions(nodes: number, seed: number, options: GossipOptions, isOpen:
   return { nodes, seed, options, ...conditions, joinEveryMs: joinEveryMs(nodes), isOpen };
 }
 
-/** Small overlays join as people do; of thousands some join at every moment. */
+/** Returns the interval between joins, which is shorter for overlays of more than a thousand nodes. */
 function joinEveryMs(nodes: number): number {
   return nodes > 1_000 ? 5 : 20;
 }

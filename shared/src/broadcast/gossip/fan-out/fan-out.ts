@@ -4,7 +4,9 @@ import { receive } from '../receipt/receive.js';
 import type { FanOutState } from '../state.js';
 import { type FanOutStep, remove, send } from '../step.js';
 
-/** Infect and die: whoever hears of a message for the first time tells a few others, drawn at random, once. */
+/**
+ * Forwards a message to a few random peers the first time it is received, and never again ("infect and die").
+ */
 export function spread(step: FanOutStep, message: Broadcast, round: number): void {
   if (!receive(step, message, round)) return;
   const gossip: Gossip = { type: 'gossip', message, round, isRepair: false };
@@ -22,7 +24,10 @@ export function onPeer({ state }: FanOutStep, peer: NodeId, up: boolean): void {
   else if (state.contacts.includes(peer)) state.down.push(peer);
 }
 
-/** ln N + c of the others, each at most once; N counts this node. With c, all are reached with chance e^(-e^(-c)). */
+/**
+ * Picks ln N + c distinct peers, where N includes this node. A broadcast then reaches all nodes with
+ * probability e^(-e^(-c)).
+ */
 function drawPeers(state: FanOutState): readonly NodeId[] {
   const { self, options, contacts, linked, down, random } = state;
   const among = options.fanOutAmong === 'links' ? linked : contacts;
@@ -30,7 +35,7 @@ function drawPeers(state: FanOutState): readonly NodeId[] {
   const others = among.length - (among.includes(self) ? 1 : 0) - gone.length;
   const count = Math.min(others, Math.ceil(ln(others + 1) + options.fanOutExtra));
   const drawn: NodeId[] = [];
-  // Of thousands a few are drawn: again where it was one already.
+  // Only a few peers are picked from thousands, so rejection sampling is cheap.
   while (drawn.length < count) {
     const node = among[nextInt(random, 0, among.length - 1)];
     if (node === undefined || node === self || drawn.includes(node) || gone.includes(node)) continue;

@@ -9,13 +9,13 @@ import { receivers, sent, TestNode } from '../testing/node.js';
 const five = ['b', 'c', 'd', 'e', 'f'];
 const join: GossipMessage = { type: 'join' };
 
-/** Whom the node asks for a link to. */
+/** Returns the peers to which the effects request a link. */
 function connects(effects: ReturnType<TestNode['timeout']>): string[] {
   return effects.flatMap((effect) => (effect.type === 'connect' ? [effect.peer] : []));
 }
 
 describe('JOIN', () => {
-  it('the first contact is asked, once there is a link to it', () => {
+  it('sends JOIN to the first contact once the link is up', () => {
     const node = new TestNode({}, ['a', 'b']);
     expect(node.timeout('repair')).toContainEqual({ type: 'connect', peer: 'b' });
     expect(sent(node.peer('b', true))).toEqual([{ to: 'b', message: join }]);
@@ -23,7 +23,7 @@ describe('JOIN', () => {
     expect(node.active).toEqual(['b']);
   });
 
-  it('another contact is asked when the first does not answer', () => {
+  it('tries another contact when the first is unreachable', () => {
     const node = new TestNode({}, ['a', 'b', 'c']);
     const asked = node.timeout('repair').find(({ type }) => type === 'connect');
     const first = asked?.type === 'connect' ? asked.peer : '';
@@ -39,7 +39,7 @@ describe('JOIN', () => {
     expect(node.state.membership.wanted).toContain(other);
   });
 
-  it('where nobody can be reached each contact is asked once until the next repair, however soon a try fails', () => {
+  it('tries each unreachable contact only once per repair interval', () => {
     const node = new TestNode({}, ['a', 'b', 'c', 'd']);
     for (const peer of ['b', 'c', 'd']) node.peer(peer, true);
     for (const peer of ['b', 'c', 'd']) node.deliver(peer, join);
@@ -56,12 +56,12 @@ describe('JOIN', () => {
     expect(atOnce.toSorted()).toEqual(['b', 'c', 'd']);
     node.now += 1_000;
     expect([...new Set(triesUntilRest(node.timeout('repair')))]).toEqual(['b', 'c', 'd']);
-    // Whoever is back is asked at once.
+    // A peer that reconnects is asked immediately.
     const back = node.peer('c', true);
     expect(receivers(back, 'join')).toEqual(['c']);
   });
 
-  it('takes the newcomer in and sends it for a walk from every other neighbour', () => {
+  it('adds the new node and sends FORWARDJOIN to every other neighbour', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     const effects = node.deliver('d', join);
     expect(sent(effects)).toEqual([
@@ -70,11 +70,11 @@ describe('JOIN', () => {
       { to: 'c', message: { type: 'forwardJoin', newNode: 'd', timeToLive: 6 } },
     ]);
     expect(effects).toContainEqual({ type: 'connect', peer: 'd' });
-    // Asked again, since the answer was lost: its walks are under way.
+    // The JOIN is repeated because the reply was lost, and the walks are not restarted.
     expect(receivers(node.deliver('d', join), 'forwardJoin')).toEqual([]);
   });
 
-  it('with a full view drops a neighbour, who is told and stays a candidate', () => {
+  it('evicts a neighbour to the passive view with DISCONNECT when the active view is full', () => {
     const node = TestNode.withNeighbours(five);
     const [dropped] = receivers(node.deliver('g', join), 'disconnect');
     expect(node.active).toHaveLength(5);
@@ -84,7 +84,7 @@ describe('JOIN', () => {
     expect(node.state.membership.passive).toEqual([dropped]);
   });
 
-  it('a walk that has come to its end asks for the newcomer with high priority, over a new link', () => {
+  it('connects to the new node and sends a high-priority NEIGHBOR at the end of a FORWARDJOIN walk', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     const effects = node.deliver('b', { type: 'forwardJoin', newNode: 'n', timeToLive: 0 });
     expect(effects).toContainEqual({ type: 'connect', peer: 'n' });
@@ -93,7 +93,7 @@ describe('JOIN', () => {
     ]);
   });
 
-  it('a walk goes on to somebody else, and leaves the newcomer in the passive view where PRWL says', () => {
+  it('forwards FORWARDJOIN to another neighbour, and adds the new node to the passive view at PRWL', () => {
     const node = TestNode.withNeighbours(['b', 'c', 'd']);
     for (const timeToLive of [6, 3]) {
       const [next] = sent(node.deliver('b', { type: 'forwardJoin', newNode: 'd', timeToLive }));
@@ -109,7 +109,7 @@ describe('JOIN', () => {
 });
 
 describe('NEIGHBOR', () => {
-  it('with low priority is refused by a full view, with high priority never', () => {
+  it('refuses a low-priority request when the view is full, but accepts a high-priority one', () => {
     const node = TestNode.withNeighbours(five);
     expect(sent(node.deliver('g', { type: 'neighbor', priority: 'low' }))).toEqual([
       { to: 'g', message: { type: 'neighborReply', accepted: false } },
@@ -120,14 +120,14 @@ describe('NEIGHBOR', () => {
     expect(node.active).toHaveLength(5);
   });
 
-  it('a late yes, when this node has turned elsewhere, is answered with DISCONNECT', () => {
+  it('answers a late acceptance with DISCONNECT', () => {
     const node = TestNode.withNeighbours(['b']);
     expect(sent(node.deliver('g', { type: 'neighborReply', accepted: true }))).toEqual([
       { to: 'g', message: { type: 'disconnect' } },
     ]);
   });
 
-  it('a failed neighbour is replaced from the passive view: with low priority, and with high where nobody is left', () => {
+  it('replaces a failed neighbour from the passive view, with high priority only if no neighbour is left', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.peer('p', true);
     expect(receivers(node.peer('b', false), 'neighbor')).toEqual(['p']);
@@ -139,7 +139,7 @@ describe('NEIGHBOR', () => {
     ]);
   });
 
-  it('who has nobody left to ask joins anew', () => {
+  it('sends JOIN again when it has no neighbours and no candidates left', () => {
     const node = TestNode.withNeighbours(['b']);
     node.peer('p', true);
     node.peer('b', false);
@@ -148,7 +148,7 @@ describe('NEIGHBOR', () => {
     ]);
   });
 
-  it('who does not answer in time is taken out of the passive view, and the next one is asked', () => {
+  it('removes a candidate that does not answer in time from the passive view', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     for (const peer of ['p', 'q']) node.peer(peer, true);
     node.peer('b', false);
@@ -163,7 +163,7 @@ describe('NEIGHBOR', () => {
     expect(node.active).toEqual(['c', 'q']);
   });
 
-  it('who is said to be out of reach, though nobody asked for a link, is asked with high priority, the view being full or not', () => {
+  it('sends a high-priority request to a peer reported as unreachable, even with a full view', () => {
     const neighbours = ['b', 'c', 'd', 'e', 'f'];
     const node = TestNode.withNeighbours(neighbours);
     node.step({ type: 'connectFailed', now: node.now, peer: 'p' });
@@ -175,7 +175,7 @@ describe('NEIGHBOR', () => {
     expect(node.active).toHaveLength(neighbours.length);
   });
 
-  it('two that ask each other at the same time become neighbours once', () => {
+  it('adds a peer only once when both nodes send NEIGHBOR at the same time', () => {
     const node = TestNode.withNeighbours(['b']);
     node.peer('p', true);
     node.timeout('repair');
@@ -188,17 +188,17 @@ describe('NEIGHBOR', () => {
 });
 
 describe('DISCONNECT and keepalives', () => {
-  it('DISCONNECT moves its sender to the passive view and lets the link go', () => {
+  it('moves the sender of a DISCONNECT to the passive view and releases the link', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     const effects = node.deliver('b', { type: 'disconnect' });
     expect(node.active).toEqual(['c']);
     expect(node.state.membership.passive).toEqual(['b']);
     expect(effects).toContainEqual({ type: 'disconnect', peer: 'b' });
-    // It is not asked again at once.
+    // The peer is not asked again immediately.
     expect(receivers(effects, 'neighbor')).toEqual([]);
   });
 
-  it('a silent neighbour is given up after so many keepalives and one more, and told so', () => {
+  it('removes a neighbour that misses too many keepalives and sends it DISCONNECT', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     for (let i = 1; i <= 4; i++) {
       node.now += 1_000;
@@ -216,7 +216,7 @@ describe('DISCONNECT and keepalives', () => {
     expect(node.state.membership.lost).toEqual(['b']);
   });
 
-  it('any message is a sign of life', () => {
+  it('treats any message from a neighbour as a keepalive', () => {
     const node = TestNode.withNeighbours(['b']);
     for (let i = 1; i <= 10; i++) {
       node.now += 1_000;
@@ -226,7 +226,7 @@ describe('DISCONNECT and keepalives', () => {
     expect(node.active).toEqual(['b']);
   });
 
-  it.each(['late timer', 'clockJumped'])('who stood still itself (%s) accuses nobody', (how) => {
+  it.each(['late timer', 'clockJumped'])('suspects no neighbour after being paused itself (%s)', (how) => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.now += 60_000;
     if (how === 'clockJumped') node.step({ type: 'clockJumped', now: node.now, byMs: 60_000 });
@@ -234,7 +234,7 @@ describe('DISCONNECT and keepalives', () => {
     expect(node.active).toEqual(['b', 'c']);
   });
 
-  it('a neighbour that has failed is replaced, too, by a node whose timers always come late', () => {
+  it('removes a failed neighbour even if its own timers always fire late', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     for (let i = 1; i <= 5; i++) {
       node.now += 60_000;
@@ -245,14 +245,14 @@ describe('DISCONNECT and keepalives', () => {
     expect(node.active).toEqual(['c']);
   });
 
-  it('a keepalive of who is no neighbour is answered with DISCONNECT, so that views agree', () => {
+  it('answers a keepalive from a non-neighbour with DISCONNECT', () => {
     const node = TestNode.withNeighbours(['b']);
     expect(sent(node.deliver('g', { type: 'keepalive' }))).toEqual([
       { to: 'g', message: { type: 'disconnect' } },
     ]);
   });
 
-  it('a keepalive of who was asked to be one is as good as its answer', () => {
+  it('treats a keepalive from a peer with an outstanding request as acceptance', () => {
     const node = TestNode.withNeighbours(['b']);
     node.peer('p', true);
     node.timeout('repair');
@@ -261,8 +261,8 @@ describe('DISCONNECT and keepalives', () => {
   });
 });
 
-describe('shuffles', () => {
-  it('carry the node itself, three of the active view and four of the passive one', () => {
+describe('SHUFFLE', () => {
+  it('sends itself, three nodes from the active view and four from the passive view', () => {
     const node = TestNode.withNeighbours(five);
     for (const peer of ['p', 'q', 'r', 's', 't', 'u']) node.peer(peer, true);
     const [only] = sent(node.timeout('shuffle'));
@@ -275,7 +275,7 @@ describe('shuffles', () => {
     expect(nodes).not.toContain(only.to);
   });
 
-  it('walk on to who was not on the way, and end where no hop is left', () => {
+  it('forwards a shuffle to an unvisited neighbour, and answers it when no hops are left', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     const shuffle = {
       type: 'shuffle',
@@ -296,21 +296,21 @@ describe('shuffles', () => {
     expect(node.state.membership.passive).toEqual(['p', 'o', 'x']);
   });
 
-  it('whose path does not end with their sender are not heard', () => {
+  it('ignores a shuffle whose path does not end with its sender', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     const forged = { type: 'shuffle', shuffle: 1, timeToLive: 1, path: ['victim'], nodes: ['x'] } as const;
     expect(sent(node.deliver('b', forged))).toEqual([]);
     expect(node.state.membership.passive).toEqual([]);
   });
 
-  it('are answered along the way that they came', () => {
+  it('forwards a shuffle reply back along the path', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     const reply = { type: 'shuffleReply', shuffle: 1, path: ['o', 'b', 'a'], nodes: ['x'] } as const;
     expect(sent(node.deliver('c', reply))).toEqual([{ to: 'b', message: { ...reply, path: ['o', 'b'] } }]);
     expect(node.state.membership.passive).toEqual([]);
   });
 
-  it('their answer fills the passive view, in the place of what was sent, and only once', () => {
+  it('replaces the nodes it sent with those in the reply, and ignores a second reply', () => {
     const node = TestNode.withNeighbours(['b'], { passiveViewMax: 4 });
     for (const peer of ['p', 'q', 'r', 's']) node.peer(peer, true);
     node.state.membership.requests.length = 0;
@@ -326,8 +326,8 @@ describe('shuffles', () => {
   });
 });
 
-describe('peers that failed', () => {
-  it('are looked for with high priority, one at a time and ever more rarely', () => {
+describe('lost peers', () => {
+  it('probes a lost peer with high priority and exponential backoff', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.peer('b', false);
     let tries = 0;
@@ -345,7 +345,7 @@ describe('peers that failed', () => {
     expect(asked.filter((effect) => effect.type === 'note')).toEqual([]);
   });
 
-  it('are forgotten beyond a bound, the oldest first', () => {
+  it('forgets the oldest lost peers beyond the limit', () => {
     const node = TestNode.withNeighbours(['b']);
     for (let i = 0; i < lostMax + 10; i++) {
       node.peer(`n${i}`, true);
@@ -357,7 +357,7 @@ describe('peers that failed', () => {
   });
 });
 
-describe('whatever comes', () => {
+describe('arbitrary event sequences', () => {
   const peer = fc.constantFrom(...'bcdefghijklm');
   const node = fc.constantFrom(...'abcdefghijklm');
   const nodes = fc.array(node, { maxLength: 8 });
@@ -403,7 +403,7 @@ describe('whatever comes', () => {
     },
   );
 
-  it('views stay disjoint and capped, and eager and lazy links are the active view', () => {
+  it('keeps the views disjoint and bounded, and the eager and lazy peers equal to the active view', () => {
     fc.assert(
       fc.property(
         fc.array(event, { maxLength: 80 }),
@@ -430,7 +430,7 @@ describe('whatever comes', () => {
     );
   });
 
-  it('equal events give equal effects, to the byte', () => {
+  it('produces identical effects for identical events', () => {
     fc.assert(
       fc.property(fc.array(event, { maxLength: 40 }), (events) => {
         const run = (): string => {
@@ -450,7 +450,7 @@ describe('whatever comes', () => {
     );
   });
 
-  it('starts from an empty disk as from none of its own', () => {
+  it('starts at incarnation 1 on an empty disk, and throws on an invalid stored incarnation', () => {
     const tested = new TestNode();
     expect(tested.state.origin.incarnation).toBe(1);
     expect(() =>

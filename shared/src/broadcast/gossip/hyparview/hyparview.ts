@@ -16,20 +16,24 @@ import { fillActiveView, onRepairTimeout } from './repair.js';
 import { addPassive } from './views.js';
 import { onForwardJoin, onShuffle, onShuffleReply, onShuffleTimeout, setShuffleTimer } from './walks.js';
 
-/** Begins: looks for a contact at the first repair, and with the first link. */
+/**
+ * Starts the membership protocol. The node looks for a contact at the first repair timeout or when its first
+ * link opens.
+ */
 export function startMembership(step: OverlayStep): void {
   const { membership, options } = step.state;
-  // Those that the run begins with are the first candidates: who begin together would else make overlays of a few each.
+  // Seed the passive view with the run's initial nodes. Otherwise nodes that start together would form many
+  // small overlays.
   for (const node of sample(membership.random, membership.contacts, options.passiveViewMax))
     addPassive(step, node);
   setKeepaliveTimer(step);
   setShuffleTimer(step);
-  // The first one soon: whoever is there when the run begins should be found before anybody says anything.
+  // Run the first repair soon, so that the initial nodes find each other before the first broadcast.
   setTimer(step, timers.repair, nextInt(membership.random, 0, Math.min(50, options.repairMs)));
 }
 
 export function onMembershipMessage(step: OverlayStep, from: NodeId, message: MembershipMessage): void {
-  assert(from !== step.state.self, 'a node says nothing to itself');
+  assert(from !== step.state.self, 'a node must not send to itself');
   switch (message.type) {
     case 'join':
       return onJoin(step, from);
@@ -68,7 +72,7 @@ export function onMembershipTimeout(step: OverlayStep, timer: string): void {
 
 export function onPeerUp(step: OverlayStep, peer: NodeId): void {
   onLinkUp(step, peer);
-  // Known to be there, and nothing to set up.
+  // A connected peer is a good candidate, because it is running and needs no new link.
   addPassive(step, peer);
   const { active, requests } = step.state.membership;
   if (active.length === 0 && requests.length === 0) fillActiveView(step);

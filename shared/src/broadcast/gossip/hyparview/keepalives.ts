@@ -6,16 +6,18 @@ export function setKeepaliveTimer(step: OverlayStep): void {
   setTimer(step, timers.keepalive, step.state.options.keepaliveMs);
 }
 
-/** Any message is a sign of life. */
+/** Resets a neighbour's silence counter. Any received message counts as a keepalive. */
 export function hear({ state }: OverlayStep, from: NodeId): void {
   const neighbour = state.membership.active.find(({ node }) => node === from);
   if (neighbour !== undefined) neighbour.silentRounds = 0;
 }
 
 /**
- * Tells each neighbour that it is one, and gives up those that have been silent for too long. Answers whether any was. Silence is
- * counted in this node's own rounds, not in ms: a node that stood still has missed one round and accuses nobody, and one whose
- * timers always come late still replaces who has failed.
+ * Sends a keepalive to each neighbour and removes those that have been silent too long. Returns whether any
+ * was removed.
+ *
+ * Silence is counted in this node's own rounds instead of milliseconds. A paused node therefore misses only
+ * one round and suspects no neighbour, while a node with consistently late timers still detects failures.
  */
 export function onKeepaliveTimeout(step: OverlayStep): boolean {
   const { membership, options } = step.state;
@@ -24,7 +26,7 @@ export function onKeepaliveTimeout(step: OverlayStep): boolean {
     ({ silentRounds }) => silentRounds > options.keepaliveMissesMax + 1,
   );
   for (const { node } of silent) {
-    // A link that is cut in one direction alone still carries this.
+    // If the link has failed in only one direction, this message still arrives.
     send(step, node, { type: 'disconnect' });
     removeActive(step, node, 'failed');
   }

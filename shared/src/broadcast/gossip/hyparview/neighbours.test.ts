@@ -11,22 +11,22 @@ const high: GossipMessage = { type: 'neighbor', priority: 'high' };
 const lastHop = (newNode: string): GossipMessage => ({ type: 'forwardJoin', newNode, timeToLive: 0 });
 const peers = (count: number): string[] => Array.from({ length: count }, (_, i) => `p${i}`);
 
-/** With these neighbours and peers that it has a link to, which are candidates. */
+/** Creates a node with the given neighbours and with links to the `linked` peers, which become candidates. */
 function nodeWith(neighbours: string, linked: readonly string[], options = {}): TestNode {
   const node = TestNode.withNeighbours([...neighbours], options);
   for (const peer of linked) node.peer(peer, true);
   return node;
 }
 
-describe('a request to be a neighbour', () => {
-  it('goes neither to a neighbour nor to a peer that has one already', () => {
+describe('sending NEIGHBOR requests', () => {
+  it('sends no request to a neighbour or to a peer that already has one', () => {
     const node = nodeWith('bc', []);
     expect(node.deliver('b', lastHop('c'))).toEqual([]);
     expect(node.deliver('b', lastHop('n'))).toEqual([{ type: 'connect', peer: 'n' }]);
     expect(node.deliver('b', lastHop('n'))).toEqual([]);
   });
 
-  it('goes to eight at a time, however many there is room for, and then to one more for each answer', () => {
+  it('keeps at most eight requests outstanding and sends one more after each reply', () => {
     const node = nodeWith('b', peers(20), { activeViewMax: 32 });
     expect(receivers(node.timeout('repair'), 'neighbor')).toHaveLength(requestsMax);
     const [first = '', second = ''] = node.state.membership.requests.map(({ peer }) => peer);
@@ -36,7 +36,7 @@ describe('a request to be a neighbour', () => {
     expect(node.state.membership.requests).toHaveLength(requestsMax);
   });
 
-  it('has its whole time for the link to come up, and again for the answer', () => {
+  it('allows the full timeout for the link to open and again for the reply', () => {
     const node = nodeWith('b', [], { neighborTimeoutMs: 2_000 });
     node.deliver('b', lastHop('n'));
     const failed = { type: 'note', code: 'candidate-failed', data: { node: 'n' } };
@@ -51,7 +51,7 @@ describe('a request to be a neighbour', () => {
     expect(node.state.membership.lost).toEqual(['n']);
   });
 
-  it('that fails leaves the others as they are, lets its link go, and is noted', () => {
+  it('releases the link and emits a note when a request fails, without affecting other requests', () => {
     const node = nodeWith('b', []);
     for (const peer of ['o', 'n', 'm']) node.deliver('b', lastHop(peer));
     const effects = node.step({ type: 'connectFailed', now: node.now, peer: 'm' });
@@ -60,12 +60,12 @@ describe('a request to be a neighbour', () => {
       { type: 'note', code: 'candidate-failed', data: { node: 'm' } },
     ]);
     expect(receivers(node.peer('n', true), 'neighbor')).toEqual(['n']);
-    // Who says yes has its link already.
+    // The peer that accepts already has a link.
     expect(node.deliver('n', yes)).toEqual([]);
     expect(node.active).toEqual(['b', 'n']);
   });
 
-  it('is answered by DISCONNECT, too, but not before it was sent', () => {
+  it('treats DISCONNECT as a refusal only after the request has been sent', () => {
     const node = nodeWith('b', []);
     for (const peer of ['m', 'n']) node.deliver('b', lastHop(peer));
     node.peer('m', true);
@@ -76,7 +76,7 @@ describe('a request to be a neighbour', () => {
     expect(node.state.membership).toMatchObject({ passive: ['m'], refused: ['m'], lost: [] });
   });
 
-  it('that was refused makes room for the next candidate, whatever the words', () => {
+  it('asks the next candidate after a refusal or a DISCONNECT', () => {
     for (const answer of [no, disconnect]) {
       const node = nodeWith('bcde', peers(3));
       const [asked = ''] = receivers(node.timeout('repair'), 'neighbor');
@@ -85,7 +85,7 @@ describe('a request to be a neighbour', () => {
     }
   });
 
-  it('with low priority is worth no neighbour: a yes that comes when the room is taken is answered with DISCONNECT', () => {
+  it('answers the acceptance of a low-priority request with DISCONNECT if the view has filled meanwhile', () => {
     const node = nodeWith('bcde', ['p']);
     expect(sent(node.timeout('repair'))).toEqual([{ to: 'p', message: low }]);
     node.deliver('f', { type: 'join' });
@@ -95,22 +95,22 @@ describe('a request to be a neighbour', () => {
   });
 });
 
-describe('who is asked to be a neighbour', () => {
-  it('with low priority agrees where there is room, and where it is one already', () => {
+describe('receiving NEIGHBOR requests and replies', () => {
+  it('accepts a low-priority request if the view has space or the sender is already a neighbour', () => {
     const node = nodeWith('bcd', []);
     for (const peer of ['e', 'f', 'f'])
       expect(sent(node.deliver(peer, low))).toContainEqual({ to: peer, message: yes });
     expect(node.active).toEqual(['b', 'c', 'd', 'e', 'f']);
   });
 
-  it('has nothing to say to an answer that changes nothing', () => {
+  it('ignores a reply or keepalive that changes nothing', () => {
     const node = nodeWith('b', []);
     expect(node.deliver('b', yes)).toEqual([]);
     expect(node.deliver('stranger', no)).toEqual([]);
     expect(node.deliver('b', { type: 'keepalive' })).toEqual([]);
   });
 
-  it('takes a keepalive for an answer of who was asked, and of nobody else', () => {
+  it('treats a keepalive as acceptance only if a request was sent to that peer', () => {
     const node = nodeWith('b', []);
     for (const peer of ['m', 'n']) node.deliver('b', lastHop(peer));
     node.peer('m', true);
@@ -120,13 +120,13 @@ describe('who is asked to be a neighbour', () => {
   });
 });
 
-describe('a neighbour that goes', () => {
-  it('by DISCONNECT is replaced by a candidate at once', () => {
+describe('losing a neighbour', () => {
+  it('asks a candidate immediately after a DISCONNECT', () => {
     const node = nodeWith('bcdef', ['p']);
     expect(receivers(node.deliver('b', disconnect), 'neighbor')).toEqual(['p']);
   });
 
-  it('in silence is replaced by a candidate in the same round; while nobody has gone, a round asks nobody', () => {
+  it('asks a candidate in the keepalive round that removes a silent neighbour, and not before', () => {
     const node = nodeWith('bcd', ['p'], { keepaliveMs: 700 });
     for (let round = 1; round <= 4; round++) {
       const effects = node.timeout('keepalive');
@@ -144,7 +144,7 @@ describe('a neighbour that goes', () => {
     expect(effects).toContainEqual({ type: 'disconnect', peer: 'd' });
   });
 
-  it('is remembered among those not to be asked again, of whom there are a few at most', () => {
+  it('limits the list of peers that recently refused or disconnected', () => {
     const node = nodeWith('b', []);
     for (const peer of peers(10)) {
       node.deliver(peer, { type: 'join' });
@@ -154,21 +154,21 @@ describe('a neighbour that goes', () => {
   });
 });
 
-describe('links', () => {
-  it('of peers that are no neighbours end without a word', () => {
+describe('link changes', () => {
+  it('does nothing when the link to a non-neighbour closes', () => {
     const node = nodeWith('bcdef', ['p']);
     expect(node.peer('p', false)).toEqual([]);
     expect(node.state.membership.lost).toEqual([]);
   });
 
-  it('that are told of twice end once', () => {
+  it('records a link only once when it is reported twice', () => {
     const node = nodeWith('b', ['p', 'p']);
     expect(node.state.membership.linked).toEqual(['b', 'p']);
     node.peer('p', false);
     expect(node.state.membership.linked).toEqual(['b']);
   });
 
-  it('to a peer that had failed put it first among those that are looked for, and soon', () => {
+  it('probes a lost peer first, and soon, when its link comes back', () => {
     const node = nodeWith('bcdef', []);
     for (const peer of ['b', 'c', 'd']) node.peer(peer, false);
     for (let i = 0; i < 12; i++) {
@@ -183,7 +183,7 @@ describe('links', () => {
     expect(receivers(node.timeout('repair'), 'neighbor')).toEqual([last]);
   });
 
-  it('to a peer that had not put off nothing, and no others are looked for sooner', () => {
+  it('keeps the probe backoff when a peer that was not lost connects or joins', () => {
     const node = nodeWith('bcdef', []);
     node.peer('b', false);
     for (let i = 0; i < 12; i++) {
@@ -195,14 +195,14 @@ describe('links', () => {
     expect(node.state.membership).toMatchObject({ probeEvery, lost: ['b'] });
     node.deliver('y', { type: 'join' });
     expect(node.state.membership.probeEvery).toBe(probeEvery);
-    // That one is back shows that others may be, too.
+    // The return of one lost peer suggests that others may be back too.
     node.deliver('b', { type: 'join' });
     expect(node.state.membership.probeEvery).toBe(1);
   });
 });
 
 describe('the passive view', () => {
-  it('replaces what a shuffle has sent before anything else, and never grows beyond its size', () => {
+  it('first evicts the nodes sent in a shuffle, and never exceeds its maximum size', () => {
     const node = nodeWith('b', [], { passiveViewMax: 8 });
     for (const peer of peers(40)) node.deliver(peer, { type: 'join' });
     const { membership } = node.state;

@@ -6,8 +6,8 @@ import { type OverlayStep, remove, send } from '../step.js';
 import { addActive, addLost, addPassive, release, removeActive, requestTo, want } from './views.js';
 
 /**
- * Asks a peer to be a neighbour, now or once there is a link. Answers whether it was asked: not when it is one, is being
- * asked already, or too many are.
+ * Sends a JOIN or NEIGHBOR request to a peer as soon as there is a link. Returns false if the peer is already
+ * a neighbour, already has a request, or too many requests are outstanding.
  */
 export function requestNeighbour(step: OverlayStep, peer: NodeId, ask: Request['ask']): boolean {
   const { membership, options } = step.state;
@@ -28,12 +28,15 @@ function sendRequest(step: OverlayStep, request: Request): void {
   send(step, peer, ask === 'join' ? { type: 'join' } : { type: 'neighbor', priority: ask });
 }
 
-/** Algorithm 1, Receive(JOIN): takes the newcomer in whatever the cost, and sends it for a walk from each neighbour. */
+/**
+ * Handles JOIN (Algorithm 1): adds the new node even if the active view is full, and sends FORWARDJOIN to
+ * every other neighbour.
+ */
 export function onJoin(step: OverlayStep, from: NodeId): void {
   const { membership, options } = step.state;
   const isNew = !isActive(membership, from);
   accept(step, from);
-  // A neighbour that sends JOIN again has lost the answer: its walks are under way.
+  // A repeated JOIN means that the reply was lost. The random walks have already started.
   if (!isNew) return;
   for (const { node } of membership.active) {
     if (node === from) continue;
@@ -41,7 +44,10 @@ export function onJoin(step: OverlayStep, from: NodeId): void {
   }
 }
 
-/** Active view management: high priority is never refused, low priority where there is no room. */
+/**
+ * Handles NEIGHBOR. A high-priority request is always accepted, and a low-priority one only if the active
+ * view has space.
+ */
 export function onNeighbor(step: OverlayStep, from: NodeId, { priority }: Neighbor): void {
   const { membership, options } = step.state;
   const hasRoom = isActive(membership, from) || membership.active.length < options.activeViewMax;
@@ -56,17 +62,21 @@ function accept(step: OverlayStep, from: NodeId): void {
   if (neighbour === undefined) {
     addActive(step, from);
   } else {
-    // It does not know this node as a neighbour any more: it has restarted, or a message was lost. To the tree it is new.
+    // The peer no longer has this node as a neighbour, after a restart or a lost message. The tree must treat
+    // it as new.
     step.changes.push({ node: from, up: false }, { node: from, up: true });
   }
   send(step, from, { type: 'neighborReply', accepted: true });
 }
 
-/** The answer to a request. Answers whether the active view can do with another candidate now. */
+/**
+ * Handles the reply to a JOIN or NEIGHBOR request. Returns whether the caller should try to fill the active
+ * view.
+ */
 export function onNeighborReply(step: OverlayStep, from: NodeId, accepted: boolean): boolean {
   const request = requestTo(step, from);
   if (request === undefined) {
-    // Late, when this node has turned elsewhere: the other must not go on alone.
+    // The request has already been abandoned, so the peer must remove this node from its view.
     if (accepted && !isActive(step.state.membership, from)) send(step, from, { type: 'disconnect' });
     return false;
   }
@@ -75,11 +85,11 @@ export function onNeighborReply(step: OverlayStep, from: NodeId, accepted: boole
   return true;
 }
 
-/** The peer says that this node is its neighbour, in whichever words. */
+/** Completes a request that the peer has accepted, either with a reply or with a keepalive. */
 function established(step: OverlayStep, request: Request): void {
   const { membership, options } = step.state;
   if (request.ask === 'low' && membership.active.length >= options.activeViewMax) {
-    // The room was taken meanwhile, and this link is worth no other.
+    // The active view has filled up meanwhile, and a low-priority request does not justify an eviction.
     refuse(step, request);
     send(step, request.peer, { type: 'disconnect' });
     return;
@@ -94,26 +104,29 @@ function refuse(step: OverlayStep, request: Request): void {
   avoid(step, request.peer);
 }
 
-/** Not to be asked again at once. */
+/** Excludes a peer from the current attempt to fill the active view. */
 function avoid(step: OverlayStep, peer: NodeId): void {
   const { refused } = step.state.membership;
   if (refused.length < refusalsMax) refused.push(peer);
 }
 
-/** Takes a request back, however it ended. */
+/** Removes a finished or failed request and releases its link. */
 function drop(step: OverlayStep, request: Request): void {
   remove(step.state.membership.requests, request);
   release(step, request.peer);
 }
 
-/** A candidate can't be reached, or does not answer: it is taken out of the passive view. */
+/**
+ * Abandons a request to a candidate that is unreachable or silent, and moves the candidate from the passive
+ * view to the lost peers.
+ */
 export function failRequest(step: OverlayStep, request: Request): void {
   drop(step, request);
   addLost(step, request.peer);
   note(step, 'candidate-failed', { node: request.peer });
 }
 
-/** Algorithm 1, Receive(DISCONNECT). Answers whether the active view has shrunk, or a candidate has refused. */
+/** Handles DISCONNECT (Algorithm 1). Returns whether a neighbour was removed or a request was refused. */
 export function onDisconnect(step: OverlayStep, from: NodeId): boolean {
   if (isActive(step.state.membership, from)) {
     removeActive(step, from, 'disconnected');
@@ -121,13 +134,16 @@ export function onDisconnect(step: OverlayStep, from: NodeId): boolean {
     return true;
   }
   const request = requestTo(step, from);
-  // One that was not sent yet can't be what this answers.
+  // A DISCONNECT cannot be the answer to a request that has not been sent yet.
   if (request?.sent !== true) return false;
   refuse(step, request);
   return true;
 }
 
-/** Each says to its neighbours that they are; who does not think so says that, and the views come to agree. */
+/**
+ * Handles a keepalive. If the sender is not a neighbour and has no outstanding request, replies with
+ * DISCONNECT to keep the views symmetric.
+ */
 export function onKeepalive(step: OverlayStep, from: NodeId): void {
   if (isActive(step.state.membership, from)) return;
   const request = requestTo(step, from);
@@ -135,16 +151,16 @@ export function onKeepalive(step: OverlayStep, from: NodeId): void {
   else send(step, from, { type: 'disconnect' });
 }
 
-/** A link is there: what waited for it goes out. */
+/** Handles a new link by sending the request that was waiting for it. */
 export function onLinkUp(step: OverlayStep, peer: NodeId): void {
   const { membership } = step.state;
   if (!membership.linked.includes(peer)) membership.linked.push(peer);
-  // Now that there is a link, a try that failed without one says nothing any more.
+  // An earlier attempt that failed for lack of a link no longer counts.
   remove(membership.tried, peer);
   const request = requestTo(step, peer);
   if (request?.sent === false) sendRequest(step, request);
   if (!membership.lost.includes(peer)) return;
-  // Next in turn, and soon.
+  // Probe this lost peer next, and soon.
   remove(membership.lost, peer);
   membership.lost.unshift(peer);
   membership.probeIn = 1;
@@ -152,15 +168,15 @@ export function onLinkUp(step: OverlayStep, peer: NodeId): void {
 }
 
 /**
- * No link to a peer could be made. The host also says this of peers that this node has not asked for, when it knows them to be there:
- * they may be in an overlay of their own, and are looked for like those behind a cut.
+ * Handles a failed connection attempt. The runtime also reports running peers that this node never asked for.
+ * They may be in a separate overlay, so they are probed like peers behind a partition.
  */
 export function onConnectFailed(step: OverlayStep, peer: NodeId): void {
   onLinkDown(step, peer);
   addLost(step, peer);
 }
 
-/** A link has ended, or could not be made. */
+/** Handles a link that has closed or could not be opened. */
 export function onLinkDown(step: OverlayStep, peer: NodeId): void {
   const { membership } = step.state;
   remove(membership.linked, peer);

@@ -13,15 +13,15 @@ function nodeWith(neighbours: string, linked: readonly string[], options = {}): 
   return node;
 }
 
-/** Refuses in the name of everybody who is asked, until nobody is. Answers with how many were. */
+/** Refuses every NEIGHBOR request until the node stops sending them. Returns the number of requests. */
 function refuseAll(node: TestNode, effects: ReturnType<TestNode['timeout']>): number {
   const asked = [...receivers(effects, 'neighbor')];
   for (const peer of asked) asked.push(...receivers(node.deliver(peer, no), 'neighbor'));
   return asked.length;
 }
 
-describe('a repair of the active view', () => {
-  it('comes again and again, around its interval', () => {
+describe('active view repair', () => {
+  it('reschedules itself with jitter around its interval', () => {
     const node = nodeWith('b', [], { repairMs: 2_000 });
     const timers = node.timeout('repair').filter(({ type }) => type === 'setTimer');
     expect(timers).toMatchObject([{ timer: 'repair' }]);
@@ -30,16 +30,16 @@ describe('a repair of the active view', () => {
     expect(Math.abs(afterMs - 2_000)).toBeLessThanOrEqual(500);
   });
 
-  it('asks as many as there is room for, those who are asked already counted', () => {
+  it('sends one request per free slot, counting outstanding requests', () => {
     const node = nodeWith('bcd', peers(9));
     expect(receivers(node.timeout('repair'), 'neighbor')).toHaveLength(2);
     expect(receivers(node.timeout('repair'), 'neighbor')).toEqual([]);
   });
 
-  it('ends after five refusals, and then comes ever more rarely while nothing comes of it', () => {
+  it('stops after five refusals and backs off exponentially while attempts fail', () => {
     const node = nodeWith('b', peers(20));
     const rounds = Array.from({ length: 64 }, (_, i) => [i + 1, refuseAll(node, node.timeout('repair'))]);
-    // Four at a time, and one more for each of the first four refusals.
+    // Four requests at first, and one more after each of the first four refusals.
     expect(rounds.filter(([, asked]) => asked !== 0)).toEqual(
       [1, 2, 4, 8, 16, 32, 48, 64].map((round) => [round, 8]),
     );
@@ -48,7 +48,7 @@ describe('a repair of the active view', () => {
     expect(node.state.membership.fillEvery).toBe(1);
   });
 
-  it('never waits at a node that has nobody', () => {
+  it('skips the backoff when the node has no neighbours', () => {
     const node = nodeWith('b', ['p']);
     node.peer('b', false);
     node.state.membership.requests.length = 0;
@@ -58,7 +58,7 @@ describe('a repair of the active view', () => {
 });
 
 describe('a node that has never had a neighbour', () => {
-  it('begins by a JOIN at one contact, and asks others as neighbours while that one is silent', () => {
+  it('sends JOIN to one contact, and NEIGHBOR to others while that contact is silent', () => {
     const node = new TestNode({}, ['a', 'b', 'c', 'd']);
     for (const peer of ['c', 'd']) node.peer(peer, true);
     const { requests } = node.state.membership;
@@ -68,14 +68,14 @@ describe('a node that has never had a neighbour', () => {
     expect(sent(effects)).toEqual([{ to: 'd', message: { type: 'neighbor', priority: 'high' } }]);
   });
 
-  it('asks peers that it has a link to before those that the run began with', () => {
+  it('prefers connected peers to the run’s initial contacts', () => {
     for (const seed of ['x', 'y', 'z']) {
       const node = new TestNode({}, ['a', ...peers(9)]);
       expect(receivers(node.peer(seed, true), 'join')).toEqual([seed]);
     }
   });
 
-  it('tries so many contacts until the next repair and no more, however soon they fail', () => {
+  it('limits the number of contacts tried per repair interval', () => {
     const node = new TestNode({}, ['a', ...peers(50)]);
     const asked = new Set<string>();
     let effects = node.timeout('repair');
@@ -90,8 +90,8 @@ describe('a node that has never had a neighbour', () => {
   });
 });
 
-describe('peers that failed', () => {
-  it('are asked in turn, past those who are being asked', () => {
+describe('lost peers', () => {
+  it('probes lost peers in turn, skipping those with an outstanding request', () => {
     const node = nodeWith('bcdef', []);
     for (const peer of ['b', 'c', 'd']) node.peer(peer, false);
     const asked = (): readonly string[] => {
@@ -100,7 +100,7 @@ describe('peers that failed', () => {
     };
     expect([asked(), asked(), asked(), asked()]).toEqual([['b'], ['c'], ['d'], []]);
     node.now += 2_000;
-    // All three have failed again, the first one first.
+    // All three requests have timed out, so the first peer is probed again.
     expect(asked()).toEqual(['b']);
   });
 });

@@ -5,7 +5,7 @@ import { jittered, type OverlayStep, oneOf, setTimer, timers } from '../step.js'
 import { failRequest, requestNeighbour } from './neighbours.js';
 import { requestTo } from './views.js';
 
-/** Active view management: asks candidates until the view is full or none is left, as many at a time as there is room for. */
+/** Sends NEIGHBOR requests to candidates from the passive view, one for each free slot in the active view. */
 export function fillActiveView(step: OverlayStep): void {
   const { membership, options } = step.state;
   const isAlone = membership.active.length === 0 && membership.requests.length === 0;
@@ -26,8 +26,8 @@ export function fillActiveView(step: OverlayStep): void {
 }
 
 /**
- * A node that has lost everybody, or has just come, begins at a contact: a peer with a link, or one that the run began with. Each is
- * asked once until the next repair: where nobody can be reached, and each try fails at once, asking would have no end.
+ * Sends JOIN to a contact, preferably a connected peer, when the node has no neighbours. Each contact is
+ * tried once per repair interval, because attempts that fail immediately would otherwise loop forever.
  */
 function joinAnew(step: OverlayStep): void {
   const { self, membership } = step.state;
@@ -46,7 +46,7 @@ export function setRepairTimer(step: OverlayStep): void {
   setTimer(step, timers.repair, jittered(membership.random, options.repairMs));
 }
 
-/** Gives up who did not answer, fills the view, and looks for peers that failed. */
+/** Fails overdue requests, fills the active view and probes lost peers. */
 export function onRepairTimeout(step: OverlayStep): void {
   const { membership } = step.state;
   const late = membership.requests.filter(({ deadlineAt }) => deadlineAt <= step.now);
@@ -64,8 +64,8 @@ export function onRepairTimeout(step: OverlayStep): void {
 }
 
 /**
- * Beyond the paper, which looks for nobody who has failed: asks one lost peer with high priority. Where a cut has healed,
- * both sides have full views, and nothing else would make one overlay of them.
+ * Sends a high-priority NEIGHBOR request to one lost peer. This is not in the paper. After a partition heals,
+ * both sides have full views and nothing else would merge them.
  */
 function probeLost(step: OverlayStep): void {
   const { membership } = step.state;

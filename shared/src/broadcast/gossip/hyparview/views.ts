@@ -3,10 +3,10 @@ import { lostMax } from '../limits.js';
 import { isActive, type Request } from '../state.js';
 import { type OverlayStep, oneOf, remove, send } from '../step.js';
 
-/** Why a node left the active view: it failed, it said so, or this node made room. */
+/** Why a node left the active view: it failed, it sent DISCONNECT, or this node evicted it. */
 export type Leaving = 'failed' | 'disconnected' | 'dropped';
 
-/** Asks the host for a link, unless it has been asked. */
+/** Asks the runtime for a link to the peer, unless one has already been requested. */
 export function want(step: OverlayStep, peer: NodeId): void {
   const { wanted } = step.state.membership;
   if (wanted.includes(peer)) return;
@@ -14,24 +14,27 @@ export function want(step: OverlayStep, peer: NodeId): void {
   step.effects.push({ type: 'connect', peer });
 }
 
-/** Lets the link to a peer go that is neither a neighbour nor asked to be one any more. */
+/** Releases the link to a peer that is no longer a neighbour and has no outstanding request. */
 export function release(step: OverlayStep, peer: NodeId): void {
   if (remove(step.state.membership.wanted, peer)) step.effects.push({ type: 'disconnect', peer });
 }
 
-/** The request to this peer that is under way, if there is one. */
+/** Returns the outstanding request to this peer, if there is one. */
 export function requestTo({ state }: OverlayStep, peer: NodeId): Request | undefined {
   return state.membership.requests.find((request) => request.peer === peer);
 }
 
-/** Algorithm 1, addNodeActiveView: makes room at random where there is none. */
+/**
+ * Adds a node to the active view, evicting a random neighbour if the view is full (addNodeActiveView in
+ * Algorithm 1).
+ */
 export function addActive(step: OverlayStep, node: NodeId): void {
   const { self, membership, options } = step.state;
-  assert(node !== self, 'a node is no neighbour of its own');
-  assert(!isActive(membership, node), 'a neighbour is in the active view once');
+  assert(node !== self, 'a node cannot be its own neighbour');
+  assert(!isActive(membership, node), 'the node is already in the active view');
   if (membership.active.length >= options.activeViewMax) dropRandom(step);
   remove(membership.passive, node);
-  // A peer that had failed is back: others may be, too.
+  // A lost peer has returned, so others may have returned too.
   if (remove(membership.lost, node)) membership.probeEvery = 1;
   const request = requestTo(step, node);
   if (request !== undefined) remove(membership.requests, request);
@@ -42,20 +45,23 @@ export function addActive(step: OverlayStep, node: NodeId): void {
   step.changes.push({ node, up: true });
 }
 
-/** Algorithm 1, dropRandomElementFromActiveView. */
+/** Evicts a random neighbour (dropRandomElementFromActiveView in Algorithm 1). */
 function dropRandom(step: OverlayStep): void {
   const { random, active } = step.state.membership;
   const chosen = oneOf(random, active);
-  assert(chosen !== null, 'a full view is not empty');
+  assert(chosen !== null, 'a full view must not be empty');
   send(step, chosen.node, { type: 'disconnect' });
   removeActive(step, chosen.node, 'dropped');
 }
 
-/** A neighbour that failed is looked for again later; one that merely left the view stays a candidate. */
+/**
+ * Removes a neighbour from the active view. A failed neighbour joins the lost peers, and any other moves to
+ * the passive view.
+ */
 export function removeActive(step: OverlayStep, node: NodeId, why: Leaving): void {
   const { membership } = step.state;
   const at = membership.active.findIndex((neighbour) => neighbour.node === node);
-  assert(at >= 0, 'only a neighbour leaves the active view');
+  assert(at >= 0, 'the node is not in the active view');
   membership.active.splice(at, 1);
   step.changes.push({ node, up: false });
   membership.fillIn = 1;
@@ -70,11 +76,14 @@ export function removeActive(step: OverlayStep, node: NodeId, why: Leaving): voi
   release(step, node);
 }
 
-/** Algorithm 1, addNodePassiveView; `expendable` are replaced first (those that were sent to the other). */
+/**
+ * Adds a node to the passive view (addNodePassiveView in Algorithm 1). If the view is full, it first evicts
+ * from `expendable`, the nodes just sent in a shuffle.
+ */
 export function addPassive(step: OverlayStep, node: NodeId, expendable: readonly NodeId[] = []): void {
   const { self, membership, options } = step.state;
   const { passive, random, lost } = membership;
-  // Of peers that failed others go on telling for a while: they are looked for in another way.
+  // Skip lost peers: other nodes keep advertising them for a while, and they are probed separately.
   if (node === self || isActive(membership, node) || passive.includes(node) || lost.includes(node)) return;
   if (passive.length >= options.passiveViewMax) {
     const sent = passive.findIndex((candidate) => expendable.includes(candidate));
@@ -83,7 +92,9 @@ export function addPassive(step: OverlayStep, node: NodeId, expendable: readonly
   passive.push(node);
 }
 
-/** Keeps a failed peer in mind: where a cut split the overlay, each side has only these to find the other by. */
+/**
+ * Remembers a failed peer. After a partition, lost peers are the only way for each side to find the other.
+ */
 export function addLost(step: OverlayStep, node: NodeId): void {
   const { lost, passive } = step.state.membership;
   remove(passive, node);

@@ -1,29 +1,29 @@
 import { describe, expect, it } from 'vitest';
 import { sent, TestNode } from '../testing/node.js';
 
-describe('a walk for a newcomer', () => {
-  it('ends where nobody is left to go on to, and asks the newcomer', () => {
+describe('FORWARDJOIN', () => {
+  it('ends the walk and connects to the new node when no other neighbour is available', () => {
     const node = TestNode.withNeighbours(['b']);
     const walk = { type: 'forwardJoin', newNode: 'n', timeToLive: 3 } as const;
     expect(node.deliver('b', walk)).toEqual([{ type: 'connect', peer: 'n' }]);
     expect(node.state.membership.passive).toEqual([]);
   });
 
-  it('that comes to the newcomer itself is over', () => {
+  it('ignores a FORWARDJOIN about the receiving node itself', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     for (const timeToLive of [0, 3])
       expect(node.deliver('b', { type: 'forwardJoin', newNode: 'a', timeToLive })).toEqual([]);
   });
 
-  it('has no more hops to go than the options say, whatever it claims', () => {
+  it('caps the time to live at the configured walk length', () => {
     const node = TestNode.withNeighbours(['b', 'c'], { activeWalkLength: 4 });
     const [only] = sent(node.deliver('b', { type: 'forwardJoin', newNode: 'n', timeToLive: 16 }));
     expect(only).toEqual({ to: 'c', message: { type: 'forwardJoin', newNode: 'n', timeToLive: 3 } });
   });
 });
 
-describe('a shuffle', () => {
-  it('comes again and again, around its interval, and asks nobody where there is nobody', () => {
+describe('SHUFFLE', () => {
+  it('reschedules itself with jitter, and sends nothing when there are no neighbours', () => {
     const node = new TestNode({ shuffleMs: 4_000 });
     const [timer, ...others] = node.timeout('shuffle');
     expect(others).toEqual([]);
@@ -31,7 +31,7 @@ describe('a shuffle', () => {
     expect(Math.abs(afterMs - 4_000)).toBeLessThanOrEqual(1_000);
   });
 
-  it('has a number of its own: the answer to an earlier one is not heard', () => {
+  it('ignores the reply to an earlier shuffle', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     for (let i = 0; i < 2; i++) node.timeout('shuffle');
     const reply = { type: 'shuffleReply', path: ['a'], nodes: ['x'] } as const;
@@ -41,7 +41,7 @@ describe('a shuffle', () => {
     expect(node.state.membership.passive).toEqual(['x']);
   });
 
-  it('ends where all neighbours have seen it, and is answered along a way of any length', () => {
+  it('ends when all neighbours are on the path, and routes the reply back along the path', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     const shuffle = {
       type: 'shuffle',
@@ -61,8 +61,8 @@ describe('a shuffle', () => {
   });
 });
 
-describe('a node that starts', () => {
-  it('sets its three timers, the first repair within a moment, and has the contacts of its run as candidates', () => {
+describe('node start-up', () => {
+  it('sets three timers, repairs within 50 ms, and puts the contacts into the passive view', () => {
     const node = new TestNode({}, ['a', 'b', 'c']);
     const timers = node.started.flatMap((effect) => (effect.type === 'setTimer' ? [effect.timer] : []));
     expect(timers).toEqual(['keepalive', 'shuffle', 'repair']);

@@ -4,7 +4,7 @@ import { jittered, type OverlayStep, oneOf, sample, send, setTimer, timers } fro
 import { requestNeighbour } from './neighbours.js';
 import { addPassive } from './views.js';
 
-/** Algorithm 1, Receive(FORWARDJOIN). */
+/** Handles FORWARDJOIN (Algorithm 1). */
 export function onForwardJoin(step: OverlayStep, from: NodeId, message: ForwardJoin): void {
   const { self, options } = step.state;
   const { newNode } = message;
@@ -32,7 +32,7 @@ export function setShuffleTimer(step: OverlayStep): void {
   setTimer(step, timers.shuffle, jittered(membership.random, options.shuffleMs));
 }
 
-/** Passive view management: sends itself and a few of both views for a walk. */
+/** Starts a shuffle, which sends this node and samples of both its views on a random walk. */
 export function onShuffleTimeout(step: OverlayStep): void {
   const { self, membership, options } = step.state;
   setShuffleTimer(step);
@@ -72,14 +72,17 @@ export function onShuffle(step: OverlayStep, from: NodeId, message: Shuffle): vo
   integrate(step, nodes, answer);
 }
 
-/** One of the nodes on the way back hands it on; the one that began takes what it holds. */
+/**
+ * Forwards a SHUFFLEREPLY towards its initiator, or merges its nodes into the passive view if this node is
+ * the initiator.
+ */
 export function onShuffleReply(step: OverlayStep, message: ShuffleReply): void {
   const { self, membership } = step.state;
   const { shuffle, path, nodes } = message;
   if (path.at(-1) !== self) return;
   const left = path.slice(0, -1);
   if (left.length > 0) return sendBack(step, { type: 'shuffleReply', shuffle, path: left, nodes });
-  // Answers that nobody asked for would fill the view with whatever their sender likes.
+  // Ignore unsolicited replies, which could fill the passive view with arbitrary nodes.
   if (membership.shuffle?.id !== shuffle) return;
   const { nodes: sent } = membership.shuffle;
   membership.shuffle = null;

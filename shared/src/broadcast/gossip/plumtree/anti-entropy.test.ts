@@ -17,7 +17,7 @@ const digestOf = (ranges: readonly (readonly [number, number])[], isReply = fals
   isReply,
 });
 
-/** A node that has these of x's broadcasts. */
+/** Creates a node that has received x's broadcasts with these sequence numbers. */
 function holding(sequencesHeld: readonly number[]): TestNode {
   const node = TestNode.withNeighbours(['b', 'c'], { antiEntropyMs: 1_000 });
   for (const sequence of sequencesHeld) node.deliver('b', gossipOf(broadcastOf('x', sequence)));
@@ -25,7 +25,7 @@ function holding(sequencesHeld: readonly number[]): TestNode {
 }
 
 describe('anti-entropy', () => {
-  it('tells a random neighbour what was received, as ranges', () => {
+  it('sends a random neighbour the ranges of received sequence numbers', () => {
     const node = holding([1, 2, 3, 7, 5]);
     const [only, ...others] = sent(node.timeout('anti-entropy'));
     expect(others).toEqual([]);
@@ -39,7 +39,7 @@ describe('anti-entropy', () => {
     );
   });
 
-  it('sends what the other lacks, and asks for nothing when it lacks nothing itself', () => {
+  it('answers a digest with the missing messages, and sends no digest if it lacks nothing', () => {
     const node = holding([1, 2, 3, 4]);
     const [only, ...others] = sent(node.deliver('c', digestOf([[2, 3]])));
     expect(others).toEqual([]);
@@ -49,14 +49,14 @@ describe('anti-entropy', () => {
     ).toEqual([1, 4]);
   });
 
-  it('asks by a digest of its own for what it lacks, and is not asked back for ever', () => {
+  it('replies with its own digest when it lacks messages, but never replies to a reply', () => {
     const node = holding([1]);
     const [only] = sent(node.deliver('c', digestOf([[1, 4]])));
     expect(only).toEqual({ to: 'c', message: digestOf([[1, 1]], true) });
     expect(sent(node.deliver('c', digestOf([[1, 4]], true)))).toEqual([]);
   });
 
-  it('delivers what it had missed once, and passes it on along the tree as a repair', () => {
+  it('delivers a recovered message once and forwards it along the tree as a repair', () => {
     const node = holding([]);
     const repair = {
       type: 'repair',
@@ -69,7 +69,7 @@ describe('anti-entropy', () => {
     expect(node.deliver('c', repair)).toEqual([]);
   });
 
-  it('what does not fit into one repair is asked for as soon as the first part is in', () => {
+  it('requests the remainder immediately when a repair message is truncated', () => {
     const all = Array.from({ length: repairMessagesMax + 10 }, (_, i) => i + 1);
     const full = holding(all);
     const lacking = holding([]);
@@ -83,7 +83,7 @@ describe('anti-entropy', () => {
     expect(sequences(lacking.deliver('b', second?.message ?? empty))).toEqual(all.slice(repairMessagesMax));
   });
 
-  it('compares with a new neighbour at once, and one of the two begins', () => {
+  it('sends a digest to a new neighbour immediately if its own id is lower', () => {
     const node = holding([1]);
     node.peer('z', true);
     expect(receivers(node.deliver('z', { type: 'join' }), 'digest')).toEqual(['z']);
@@ -92,7 +92,7 @@ describe('anti-entropy', () => {
     expect(receivers(other.deliver('a', { type: 'join' }), 'digest')).toEqual([]);
   });
 
-  it('of a life that the other has forgotten it sends nothing, so that what is missing finds room', () => {
+  it('discards an old incarnation that a peer’s digest supersedes, instead of sending its messages', () => {
     const lives = (from: number, to: number): Digest['streams'] =>
       Array.from({ length: to - from + 1 }, (_, i) => ({
         origin: 'x',
@@ -114,7 +114,7 @@ describe('anti-entropy', () => {
     expect(node.state.receipt.storedBytes).toBe(2);
   });
 
-  it('what is kept no longer is neither sent nor waited for', () => {
+  it('neither sends nor redelivers messages that were evicted from the store', () => {
     const node = TestNode.withNeighbours(['b'], { storedMessagesMax: 16 });
     for (let sequence = 1; sequence <= 18; sequence++)
       node.deliver('b', gossipOf(broadcastOf('x', sequence)));
@@ -125,7 +125,7 @@ describe('anti-entropy', () => {
     expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 1))))).toEqual([]);
   });
 
-  it('goes on without end, each time some while later, unless it is turned off', () => {
+  it('runs periodically with jitter unless it is disabled', () => {
     const intervals = (node: TestNode): number[] =>
       node.started.flatMap((effect) =>
         effect.type === 'setTimer' && effect.timer === 'anti-entropy' ? [effect.afterMs] : [],
@@ -138,14 +138,14 @@ describe('anti-entropy', () => {
     expect(lone.timeout('anti-entropy')).toMatchObject([{ type: 'setTimer', timer: 'anti-entropy' }]);
   });
 
-  it('answers neighbours alone, and each so often in a second and no more', () => {
+  it('answers digests only from neighbours, and rate-limits each neighbour', () => {
     const node = holding([1]);
     expect(node.deliver('stranger', empty)).toEqual([]);
     const answers = Array.from({ length: 100 }, () => sent(node.deliver('c', empty)).length);
     expect(answers.reduce((sum, count) => sum + count, 0)).toBe(digestAnswersMax);
   });
 
-  it('takes what a neighbour sends that has left meanwhile', () => {
+  it('accepts a repair from a node that is no longer a neighbour', () => {
     const node = holding([]);
     const message = broadcastOf('x', 1);
     const effects = node.deliver('stranger', {
@@ -156,7 +156,7 @@ describe('anti-entropy', () => {
     expect(delivered(effects)).toHaveLength(1);
   });
 
-  it('asks for an origin that it has never heard of, and for nothing of a life that it has forgotten', () => {
+  it('requests messages from an unknown origin, but not from a forgotten incarnation', () => {
     const node = holding([1]);
     const stream = (origin: string, incarnation: number): Digest['streams'][number] => ({
       origin,
@@ -171,7 +171,7 @@ describe('anti-entropy', () => {
     expect(asked([stream('x', 1), stream('x', 2)])).toBe(0);
   });
 
-  it('sends two of the largest payloads at once, and says that there are more', () => {
+  it('sends two maximum-size payloads in one repair and indicates that more remain', () => {
     const node = TestNode.withNeighbours(['b'], { payloadBytesMax: 65_536 });
     for (let sequence = 1; sequence <= 3; sequence++)
       node.deliver('b', gossipOf({ ...broadcastOf('x', sequence), payload: new Uint8Array(65_536) }));
@@ -180,20 +180,20 @@ describe('anti-entropy', () => {
     expect(only?.message.type === 'repair' && only.message.messages).toHaveLength(2);
   });
 
-  describe('of more streams than fit into one digest', () => {
+  describe('with more streams than fit into one digest', () => {
     const originsOf = (message: Digest | undefined): number => message?.streams.length ?? 0;
     const nextDigest = (effects: ReturnType<TestNode['timeout']>): Digest | undefined =>
       sent(effects).flatMap(({ message }) => (message.type === 'digest' ? [message] : []))[0];
     const name = (i: number): string => `o${String(i).padStart(3, '0')}`;
 
-    it('tells one part after the other, and begins again', () => {
+    it('sends consecutive ranges of streams and then starts over', () => {
       const node = holding([]);
       for (let i = digestStreamsMax + 9; i >= 0; i--) node.deliver('b', gossipOf(broadcastOf(name(i), 1)));
       const [first, second, third] = [1, 2, 3].map(() => nextDigest(node.timeout('anti-entropy')));
       expect(first).toMatchObject({ after: null, upTo: `${name(digestStreamsMax - 1)} 1` });
       expect(originsOf(first)).toBe(digestStreamsMax);
       expect(second).toMatchObject({ after: `${name(digestStreamsMax - 1)} 1`, upTo: null });
-      // Its own stream was empty, and is none.
+      // The node's own stream is empty, so it is not listed.
       expect(originsOf(second)).toBe(10);
       expect(third).toEqual(first);
       const rest = {
@@ -204,7 +204,7 @@ describe('anti-entropy', () => {
       expect(nextDigest(node.deliver('b', rest))).toMatchObject({ after: null });
     });
 
-    it('counts their gaps, too: one stream fits, however many it has', () => {
+    it('limits the total ranges in a digest but always includes at least one stream', () => {
       const node = holding([]);
       const { receipt } = node.state;
       for (const [origin, ranges] of [
@@ -219,7 +219,7 @@ describe('anti-entropy', () => {
       expect(parts).toEqual([['x'], ['y', 'z'], ['x']]);
     });
 
-    it('is answered about the streams of that part alone', () => {
+    it('answers a partial digest only for the streams in its range', () => {
       const node = holding([]);
       for (const origin of ['m', 'n', 'o', 'p']) node.deliver('b', gossipOf(broadcastOf(origin, 1)));
       const part: Digest = { ...empty, after: 'm 1', upTo: 'o 1' };

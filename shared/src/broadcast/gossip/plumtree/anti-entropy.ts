@@ -29,7 +29,7 @@ export function setAntiEntropyTimer(step: OverlayStep): void {
   setTimer(step, timers.antiEntropy, jittered(tree.random, options.antiEntropyMs));
 }
 
-/** Compares with a random neighbour what each has received. */
+/** Sends a digest of the received messages to a random neighbour. */
 export function onAntiEntropyTimeout(step: OverlayStep): void {
   const { tree } = step.state;
   setAntiEntropyTimer(step);
@@ -37,7 +37,7 @@ export function onAntiEntropyTimeout(step: OverlayStep): void {
   if (peer !== null) sendDigest(step, peer);
 }
 
-/** A part of what was received, by default the one behind the last: all of it where it fits. */
+/** Sends a digest of as many streams as fit, by default continuing after the previous digest. */
 export function sendDigest(step: OverlayStep, to: NodeId, after = step.state.tree.digested.upTo): void {
   const { tree, receipt } = step.state;
   const digest = digestWithin(receipt, { after, upTo: null });
@@ -45,7 +45,10 @@ export function sendDigest(step: OverlayStep, to: NodeId, after = step.state.tre
   send(step, to, { type: 'digest', ...digest, isReply: false });
 }
 
-/** A digest of these streams; of fewer where they do not fit, but of one at least. */
+/**
+ * Builds a digest of the streams in the given range. It covers fewer if they do not all fit, but always at
+ * least one.
+ */
 function digestWithin(receipt: Receipt, within: DigestPart): DigestPart & Pick<Digest, 'streams'> {
   const all = sortedStreams(receipt).filter(([key]) => isWithin(key, within));
   let rangeCount = 0;
@@ -62,7 +65,10 @@ function digestOf({ origin, incarnation, ranges }: StreamDigest): StreamDigest {
   return { origin, incarnation, ranges: ranges.map(([first, last]) => [first, last]) };
 }
 
-/** Sends what the other lacks, and asks, by a digest of the same part, for what this node lacks. */
+/**
+ * Handles a digest: sends the messages that the peer lacks, and replies with a digest of the same range if
+ * this node lacks any.
+ */
 export function onDigest(step: OverlayStep, from: NodeId, digest: Digest): void {
   const { tree, receipt } = step.state;
   if (!isNeighbour(tree, from) || !mayAnswer(step, from, 'digests', digestAnswersMax)) return;
@@ -98,7 +104,10 @@ function lacksOf({ state }: OverlayStep, { streams }: Digest): boolean {
   });
 }
 
-/** Takes what it had missed, and lets it follow the tree from here: others behind it have missed it, too. */
+/**
+ * Delivers recovered messages and pushes them along the tree, because nodes downstream have probably missed
+ * them too.
+ */
 export function onRepair(step: OverlayStep, from: NodeId, { messages, more }: Repair): void {
   let taken = false;
   for (const { message, round } of messages) {
@@ -106,6 +115,6 @@ export function onRepair(step: OverlayStep, from: NodeId, { messages, more }: Re
     forgetMissing(step.state.tree, message);
     taken = true;
   }
-  // The rest of the same part. Where nothing was new, it is on its way already.
+  // Request the rest of the same range. If nothing was new, that request has already been made.
   if (more && taken) sendDigest(step, from, step.state.tree.digested.after);
 }

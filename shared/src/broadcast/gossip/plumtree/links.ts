@@ -2,18 +2,18 @@ import { assert, type NodeId } from '../../../core/index.js';
 import type { Tree } from '../state.js';
 import { type OverlayStep, remove } from '../step.js';
 
-/** Algorithm 3, NeighborUp: a new link is eager until it proves superfluous. */
+/** Adds a new neighbour as an eager peer (NeighborUp in Algorithm 3). */
 export function neighbourUp({ state }: OverlayStep, node: NodeId): void {
   const { tree } = state;
-  assert(!isNeighbour(tree, node), 'a neighbour comes up once');
+  assert(!isNeighbour(tree, node), 'the node is already a neighbour');
   tree.eager.push(node);
 }
 
-/** Algorithm 3, NeighborDown. */
+/** Removes a neighbour from the tree (NeighborDown in Algorithm 3). */
 export function neighbourDown({ state }: OverlayStep, node: NodeId): void {
   const { tree } = state;
   const was = remove(tree.eager, node) || remove(tree.lazy, node);
-  assert(was, 'only a neighbour goes down');
+  assert(was, 'the node is not a neighbour');
   delete tree.answers[node];
 }
 
@@ -21,12 +21,12 @@ export function isNeighbour({ eager, lazy }: Tree, node: NodeId): boolean {
   return eager.includes(node) || lazy.includes(node);
 }
 
-/** The link becomes part of the tree; nothing for who is no neighbour. */
+/** Makes a lazy link eager, so that it is part of the tree. Does nothing for a non-neighbour. */
 export function makeEager({ eager, lazy }: Tree, node: NodeId): void {
   if (remove(lazy, node)) eager.push(node);
 }
 
-/** The link leaves the tree and carries announcements alone. */
+/** Makes an eager link lazy, so that it carries only announcements. */
 export function makeLazy({ eager, lazy }: Tree, node: NodeId): void {
   if (remove(eager, node)) lazy.push(node);
 }

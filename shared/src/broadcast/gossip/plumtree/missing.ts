@@ -6,13 +6,16 @@ import type { Missing, Tree } from '../state.js';
 import { type OverlayStep, send, setTimer, timers } from '../step.js';
 import { makeEager } from './links.js';
 
-/** Algorithm 2, Receive(IHAVE): what is announced and has not come by then is asked for. */
+/**
+ * Handles IHAVE (Algorithm 2): records the announced messages, so that they are requested if they do not
+ * arrive in time.
+ */
 export function onIHave(step: OverlayStep, from: NodeId, announcements: readonly Announcement[]): void {
   const { tree, receipt } = step.state;
   let room = missingPerPeerMax - announcedBy(tree, from);
   for (const announcement of announcements) {
     if (hasReceived(receipt, announcement)) continue;
-    // Announcements that do not fit are not lost: digests tell of their messages later.
+    // Announcements that do not fit are dropped. Anti-entropy recovers their messages later.
     if (room <= 0) break;
     if (announce(step, from, announcement)) room -= 1;
   }
@@ -52,7 +55,7 @@ export function findMissing(tree: Tree, id: MessageId): Missing | null {
   return Object.hasOwn(tree.missing, key) ? (tree.missing[key] ?? null) : null;
 }
 
-/** It has come, or nobody is left to ask for it. */
+/** Stops tracking a missing message, because it has arrived or there is no announcer left to ask. */
 export function forgetMissing(tree: Tree, id: MessageId): void {
   const key = messageKey(id);
   if (!Object.hasOwn(tree.missing, key)) return;
@@ -60,7 +63,10 @@ export function forgetMissing(tree: Tree, id: MessageId): void {
   tree.missingCount -= 1;
 }
 
-/** Algorithm 2, Timer: asks who announced it first, which makes that link one of the tree, and then the next one. */
+/**
+ * Sends GRAFT for each overdue message to its next announcer, which makes that link eager (Timer in Algorithm
+ * 2).
+ */
 export function onMissingTimeout(step: OverlayStep): void {
   const { tree, options } = step.state;
   tree.missingDueAt = null;
@@ -68,7 +74,7 @@ export function onMissingTimeout(step: OverlayStep): void {
     if (missing.dueAt > step.now) continue;
     const first = missing.announcements.shift();
     if (first === undefined) {
-      // Anti-entropy is left.
+      // Only anti-entropy can recover the message now.
       note(step, 'message-given-up', { ...missing.id });
       forgetMissing(tree, missing.id);
       continue;
@@ -81,7 +87,7 @@ export function onMissingTimeout(step: OverlayStep): void {
   armTimer(step);
 }
 
-/** Sets the timer to the earliest that is due, unless it is. */
+/** Sets the timer for the earliest missing message, unless it already fires by then. */
 function armTimer(step: OverlayStep): void {
   const { tree } = step.state;
   let dueAt = Number.POSITIVE_INFINITY;
@@ -91,7 +97,7 @@ function armTimer(step: OverlayStep): void {
   setTimer(step, timers.missing, Math.max(0, dueAt - step.now));
 }
 
-/** A neighbour has gone: it is asked for nothing any more. */
+/** Removes a departed neighbour from the announcers of all missing messages. */
 export function forgetAnnouncer({ state }: OverlayStep, node: NodeId): void {
   const { tree } = state;
   for (const { announcements } of Object.values(tree.missing)) {

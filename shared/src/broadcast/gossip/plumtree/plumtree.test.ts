@@ -8,14 +8,14 @@ const ihave = (sequence: number, round = 1) =>
   ({ type: 'ihave', announcements: [{ origin: 'x', incarnation: 1, sequence, round }] }) as const;
 
 describe('eager push', () => {
-  it('gives its own broadcast to every eager neighbour, and delivers it', () => {
+  it('delivers its own broadcast and sends it to every eager neighbour', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     const effects = node.propose('hello');
     expect(receivers(effects, 'gossip')).toEqual(['b', 'c']);
     expect(delivered(effects)).toMatchObject([{ origin: 'a', incarnation: 1, sequence: 1 }]);
   });
 
-  it('passes a new message on to the others, one hop further, and delivers it exactly once', () => {
+  it('forwards a new message with an incremented hop count and delivers it exactly once', () => {
     const node = TestNode.withNeighbours(['b', 'c', 'd']);
     const effects = node.deliver('b', gossipOf(first, 4));
     expect(sent(effects)).toEqual([
@@ -27,7 +27,7 @@ describe('eager push', () => {
       expect(delivered(node.deliver(from, gossipOf(first)))).toEqual([]);
   });
 
-  it('a duplicate causes PRUNE, and its link carries announcements alone from then on', () => {
+  it('answers a duplicate with PRUNE and then sends only announcements on that link', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('b', gossipOf(first));
     expect(sent(node.deliver('c', gossipOf(first)))).toEqual([{ to: 'c', message: { type: 'prune' } }]);
@@ -36,7 +36,7 @@ describe('eager push', () => {
     expect(sent(node.timeout('lazy-push'))).toEqual([{ to: 'c', message: ihave(2) }]);
   });
 
-  it('PRUNE makes a link lazy, and a new message over a lazy link makes it eager', () => {
+  it('makes a link lazy on PRUNE, and eager again when a new message arrives on it', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('b', { type: 'prune' });
     expect(node.state.tree).toMatchObject({ eager: ['c'], lazy: ['b'] });
@@ -44,21 +44,21 @@ describe('eager push', () => {
     expect(node.state.tree).toMatchObject({ eager: ['c', 'b'], lazy: [] });
   });
 
-  it('a second copy of a message that somebody had missed says nothing about the tree', () => {
+  it('does not prune a link for a duplicate that is marked as a repair', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('b', gossipOf(first));
     expect(sent(node.deliver('c', gossipOf(first, 3, true)))).toEqual([]);
     expect(node.state.tree.eager).toEqual(['b', 'c']);
   });
 
-  it('a message of a stranger is delivered, and changes no link', () => {
+  it('delivers a message from a non-neighbour without changing any link', () => {
     const node = TestNode.withNeighbours(['b']);
     expect(delivered(node.deliver('stranger', gossipOf(first)))).toHaveLength(1);
     expect(sent(node.deliver('stranger', gossipOf(first)))).toEqual([]);
     expect(node.state.tree).toMatchObject({ eager: ['b'], lazy: [] });
   });
 
-  it('a flooding node gives everything to every neighbour, and prunes nobody', () => {
+  it('forwards to every neighbour and never prunes when flooding', () => {
     const node = TestNode.withNeighbours(['b', 'c', 'd'], { variant: 'flooding' });
     expect(receivers(node.deliver('b', gossipOf(first)), 'gossip')).toEqual(['c', 'd']);
     expect(sent(node.deliver('c', gossipOf(first)))).toEqual([]);
@@ -66,11 +66,11 @@ describe('eager push', () => {
 });
 
 describe('lazy push', () => {
-  it('announces what came together in one message, and to nobody what it came from', () => {
+  it('batches announcements into one IHAVE and does not announce a message to its sender', () => {
     const node = TestNode.withNeighbours(['b', 'c', 'd']);
     for (const from of ['c', 'd']) node.deliver(from, { type: 'prune' });
     node.deliver('b', gossipOf(broadcastOf('x', 1)));
-    // Of a lazy neighbour: its link becomes eager, and is lazy again when it says so.
+    // A message from a lazy neighbour makes its link eager, and its PRUNE makes the link lazy again.
     node.deliver('c', gossipOf(broadcastOf('x', 2)));
     node.deliver('c', { type: 'prune' });
     const [toD, toC] = sent(node.timeout('lazy-push'));
@@ -78,7 +78,7 @@ describe('lazy push', () => {
     expect(toC).toMatchObject({ to: 'c', message: { announcements: [{ sequence: 1 }] } });
   });
 
-  it('a peer whose link turns eager between a push and its announcement is told all the same: it got no payload', () => {
+  it('still announces a message to a peer that became eager after the push', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('c', { type: 'prune' });
     expect(receivers(node.propose('m'), 'gossip')).toEqual(['b']);
@@ -90,7 +90,7 @@ describe('lazy push', () => {
     ]);
   });
 
-  it('a peer whose link turns lazy after a push got the payload, and is told nothing', () => {
+  it('does not announce a message to a peer that became lazy after receiving it', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('c', { type: 'prune' });
     node.propose('m');
@@ -98,7 +98,7 @@ describe('lazy push', () => {
     expect(receivers(node.timeout('lazy-push'), 'ihave')).toEqual(['c']);
   });
 
-  it('IHAVE timeout causes GRAFT, at who announced first; then the next one is asked', () => {
+  it('sends GRAFT to the first announcer after the IHAVE timeout, and then to the next', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     for (const from of ['b', 'c']) node.deliver(from, { type: 'prune' });
     expect(node.deliver('b', ihave(1))).toContainEqual({ type: 'setTimer', timer: 'missing', afterMs: 300 });
@@ -116,7 +116,7 @@ describe('lazy push', () => {
     expect(node.state.tree.missingCount).toBe(0);
   });
 
-  it('asks for nothing that has come in time', () => {
+  it('sends no GRAFT for a message that arrives in time', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('c', ihave(1));
     node.deliver('b', gossipOf(first));
@@ -126,7 +126,7 @@ describe('lazy push', () => {
     expect(node.state.tree.missingCount).toBe(0);
   });
 
-  it('GRAFT makes the link eager and is answered with the message', () => {
+  it('answers GRAFT with the message and makes the link eager', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('b', gossipOf(first, 2));
     node.deliver('c', { type: 'prune' });
@@ -135,7 +135,7 @@ describe('lazy push', () => {
     expect(node.state.tree.eager).toEqual(['b', 'c']);
   });
 
-  it('a lazy link that is shorter by the threshold takes the place of the eager one, Algorithm 4', () => {
+  it('replaces the eager link with a lazy one that saves the threshold number of hops (Algorithm 4)', () => {
     const node = TestNode.withNeighbours(['b', 'c', 'd']);
     for (const from of ['c', 'd']) node.deliver(from, { type: 'prune' });
     node.deliver('d', ihave(1, 8));
@@ -151,13 +151,13 @@ describe('lazy push', () => {
   });
 });
 
-describe('what is missing', () => {
+describe('missing messages', () => {
   const graftsAfter = (node: TestNode, afterMs: number): readonly string[] => {
     node.now += afterMs;
     return receivers(node.timeout('missing'), 'graft');
   };
 
-  it('is asked for once of each who announced it, however often, and at the pace of the second timeout', () => {
+  it('asks each announcer once, at intervals of the GRAFT timeout, and then gives up', () => {
     const node = TestNode.withNeighbours(['b', 'c'], { ihaveTimeoutMs: 300, graftTimeoutMs: 150 });
     for (const from of ['b', 'c', 'b', 'c']) node.deliver(from, ihave(1));
     expect(graftsAfter(node, 300)).toEqual(['b']);
@@ -169,7 +169,7 @@ describe('what is missing', () => {
     ]);
   });
 
-  it('has one timer, set to what is due first, and none when all has come', () => {
+  it('uses one timer for the earliest missing message, and none when nothing is missing', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('b', gossipOf(first));
     expect(node.deliver('c', ihave(1))).toEqual([]);
@@ -184,7 +184,7 @@ describe('what is missing', () => {
     ]);
   });
 
-  it('is asked of those who are left when others go', () => {
+  it('asks only the announcers that are still neighbours', () => {
     const node = TestNode.withNeighbours(['b', 'c', 'd', 'e']);
     for (const from of ['b', 'c', 'd']) node.deliver(from, ihave(1));
     node.peer('c', false);
@@ -197,8 +197,8 @@ describe('what is missing', () => {
   });
 });
 
-describe('links that say nothing about the tree', () => {
-  it('a flooding node gives all to lazy neighbours, too, and leaves the tree as it is', () => {
+describe('messages that leave the tree unchanged', () => {
+  it('sends to lazy neighbours too when flooding, and ignores PRUNE and GRAFT', () => {
     const node = TestNode.withNeighbours(['b', 'c', 'd']);
     for (const from of ['c', 'd']) node.deliver(from, { type: 'prune' });
     node.state.tree.floods = true;
@@ -210,14 +210,14 @@ describe('links that say nothing about the tree', () => {
     expect(node.state.tree).toMatchObject({ eager: ['b'], lazy: ['c', 'd'] });
   });
 
-  it('a message that somebody had missed leaves a lazy link lazy', () => {
+  it('keeps a link lazy when a repair arrives on it', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('c', { type: 'prune' });
     node.deliver('c', gossipOf(first, 3, true));
     expect(node.state.tree.lazy).toEqual(['c']);
   });
 
-  it('GRAFT of a stranger, or for what is not kept, is answered with nothing', () => {
+  it('sends nothing for a GRAFT from a non-neighbour or for a message that is not stored', () => {
     const node = TestNode.withNeighbours(['b']);
     node.deliver('b', gossipOf(first));
     expect(node.deliver('stranger', { type: 'graft', message: idOf(first), round: 1 })).toEqual([]);
@@ -226,11 +226,11 @@ describe('links that say nothing about the tree', () => {
 });
 
 describe('announcements', () => {
-  it('wait for each other a moment, and go at once when a message is full of them', () => {
+  it('delays announcements briefly, but sends them immediately when an IHAVE is full', () => {
     const node = TestNode.withNeighbours(['b', 'c'], { lazyPushMs: 70 });
     const timersSet = (effects: ReturnType<TestNode['timeout']>): number =>
       effects.filter((effect) => effect.type === 'setTimer' && effect.timer === 'lazy-push').length;
-    expect(timersSet(node.propose('nobody is lazy'))).toBe(0);
+    expect(timersSet(node.propose('no lazy peers'))).toBe(0);
     node.deliver('c', { type: 'prune' });
     const effects = Array.from({ length: announcementsMax }, () => node.propose('m'));
     expect(effects[0]).toContainEqual({ type: 'setTimer', timer: 'lazy-push', afterMs: 70 });
@@ -240,7 +240,7 @@ describe('announcements', () => {
   });
 });
 
-describe('optimisation', () => {
+describe('tree optimisation', () => {
   const optimised = (announcer: string, options = {}): boolean => {
     const node = TestNode.withNeighbours(['b', 'c'], options);
     node.deliver(announcer, ihave(1, 7));
@@ -251,7 +251,7 @@ describe('optimisation', () => {
     return receivers(effects, 'prune').length > 0;
   };
 
-  it('takes place where as many hops are saved as the threshold says, by another than the sender', () => {
+  it('optimises only if a different neighbour saves at least the threshold number of hops', () => {
     expect(optimised('c', { optimizationThreshold: 3 })).toBe(true);
     expect(optimised('c', { optimizationThreshold: 4 })).toBe(false);
     expect(optimised('c', { optimizationThreshold: 0 })).toBe(false);
@@ -259,8 +259,8 @@ describe('optimisation', () => {
   });
 });
 
-describe('neighbours', () => {
-  it('a new neighbour is eager', () => {
+describe('neighbour changes', () => {
+  it('makes a new neighbour eager', () => {
     const node = TestNode.withNeighbours(['b']);
     node.deliver('b', { type: 'prune' });
     node.peer('c', true);
@@ -268,7 +268,7 @@ describe('neighbours', () => {
     expect(node.state.tree).toMatchObject({ eager: ['c'], lazy: ['b'] });
   });
 
-  it('who has gone is neither eager nor lazy, and is asked for nothing', () => {
+  it('removes a departed neighbour from the tree and sends it no GRAFT', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('b', { type: 'prune' });
     node.deliver('b', ihave(1));
@@ -279,7 +279,7 @@ describe('neighbours', () => {
     expect(receivers(node.timeout('missing'), 'graft')).toEqual(['c']);
   });
 
-  it('who joins again, since it has restarted, begins anew as an eager neighbour', () => {
+  it('makes a lazy neighbour eager when it sends JOIN again after a restart', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('b', { type: 'prune' });
     node.deliver('b', { type: 'join' });
@@ -287,7 +287,7 @@ describe('neighbours', () => {
   });
 });
 
-describe('floods', () => {
+describe('flood protection', () => {
   const many = (from: number, count: number) =>
     ({
       type: 'ihave',
@@ -299,14 +299,14 @@ describe('floods', () => {
       })),
     }) as const;
 
-  it('a flood of IHAVE fills one peer’s share, and leaves room for the others, up to a bound', () => {
+  it('limits the missing messages tracked per peer and in total under an IHAVE flood', () => {
     const node = TestNode.withNeighbours(['b', 'c', 'd', 'e', 'f']);
     const flood = (from: string, start: number): number => {
       for (let i = 0; i < 4; i++) node.deliver(from, many(start + 200 * i, 200));
       return node.state.tree.missingCount;
     };
     expect(flood('b', 1)).toBe(missingPerPeerMax);
-    // What others have announced counts against a peer's share, too.
+    // Messages that other peers have also announced count against this peer's quota too.
     expect(flood('c', 1)).toBe(missingPerPeerMax);
     expect(flood('c', 10_000)).toBe(missingPerPeerMax);
     for (const [i, from] of ['d', 'e', 'f'].entries()) flood(from, 20_000 * (i + 1));
@@ -318,13 +318,13 @@ describe('floods', () => {
     expect(flood('g', 100_000)).toBe(missingMax);
   });
 
-  it('IHAVE of who is no neighbour is not heard', () => {
+  it('ignores IHAVE from a non-neighbour', () => {
     const node = TestNode.withNeighbours(['b']);
     node.deliver('stranger', many(1, 256));
     expect(node.state.tree.missingCount).toBe(0);
   });
 
-  it('a flood of GRAFT is answered so often in a second and no more, and then again', () => {
+  it('rate-limits answers to GRAFT per neighbour and per second', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('b', gossipOf(first));
     const graft = { type: 'graft', message: idOf(first), round: 1 } as const;

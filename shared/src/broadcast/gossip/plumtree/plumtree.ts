@@ -11,7 +11,7 @@ export function onTreeMessage(step: OverlayStep, from: NodeId, message: TreeMess
     case 'gossip':
       return onGossip(step, from, message);
     case 'ihave':
-      // A peer that is no neighbour could not be asked for the message: its announcement would only be in the way.
+      // Ignore announcements from non-neighbours, because they cannot be sent a GRAFT.
       if (isNeighbour(step.state.tree, from)) onIHave(step, from, message.announcements);
       return;
     case 'graft':
@@ -38,7 +38,7 @@ export function onTreeTimeout(step: OverlayStep, timer: string): void {
   }
 }
 
-/** Tells the tree what became of the active view in this step. */
+/** Applies this step's active view changes to the tree. */
 export function followMembership(step: OverlayStep): void {
   const { self, options } = step.state;
   for (const { node, up } of step.changes.splice(0)) {
@@ -48,7 +48,7 @@ export function followMembership(step: OverlayStep): void {
       continue;
     }
     neighbourUp(step, node);
-    // New neighbours compare at once what each has received; one of the two begins.
+    // New neighbours exchange digests immediately. The one with the lower id starts.
     if (options.antiEntropyMs > 0 && self < node) sendDigest(step, node);
   }
 }

@@ -9,18 +9,19 @@ import { isNeighbour, makeEager, makeLazy } from './links.js';
 import { findMissing, forgetMissing } from './missing.js';
 import { mayAnswer } from './quota.js';
 
-/** Algorithm 1, Broadcast: a message of this node's own user. */
+/** Delivers a local broadcast and pushes it to the neighbours (Broadcast in Algorithm 1). */
 export function broadcast(step: OverlayStep, message: Broadcast): void {
   receive(step, message, 0);
   push(step, { type: 'gossip', message, round: 0, isRepair: false }, null);
 }
 
-/** Algorithm 1, Receive(GOSSIP). */
+/** Handles GOSSIP (Algorithm 1). */
 export function onGossip(step: OverlayStep, from: NodeId, gossip: Gossip): void {
   const { tree, receipt } = step.state;
   const { message, round, isRepair } = gossip;
   if (hasReceived(receipt, message)) {
-    // A second copy shows that the tree can do without the link it came by; one that went where it was missed shows nothing.
+    // A duplicate shows that its link is redundant in the tree, unless the duplicate is an anti-entropy
+    // repair.
     if (!tree.floods && !isRepair && isNeighbour(tree, from)) {
       makeLazy(tree, from);
       send(step, from, { type: 'prune' });
@@ -35,7 +36,10 @@ export function onGossip(step: OverlayStep, from: NodeId, gossip: Gossip): void 
   forgetMissing(tree, message);
 }
 
-/** Delivers a new message and passes it on. Answers whether it could be taken. */
+/**
+ * Delivers a new message and forwards it. Returns false if the message was a duplicate or could not be
+ * accepted.
+ */
 export function takeIn(
   step: OverlayStep,
   from: NodeId,
@@ -46,7 +50,10 @@ export function takeIn(
   return true;
 }
 
-/** Algorithm 4, Optimization: a lazy link by which the message would have come over fewer hops takes the place of the eager one. */
+/**
+ * Replaces the eager link with a lazy one whose announcement took sufficiently fewer hops (Optimization in
+ * Algorithm 4).
+ */
 function optimize(step: OverlayStep, from: NodeId, message: Broadcast, round: number): void {
   const { tree, options } = step.state;
   const { optimizationThreshold: threshold } = options;
@@ -63,7 +70,10 @@ function optimize(step: OverlayStep, from: NodeId, message: Broadcast, round: nu
   note(step, 'tree-optimized', { from, to: best.node, hops: round, fewer: round - best.round });
 }
 
-/** Algorithm 1, EagerPush and LazyPush. */
+/**
+ * Sends the message to eager peers and queues an announcement for lazy peers (EagerPush and LazyPush in
+ * Algorithm 1).
+ */
 function push(step: OverlayStep, gossip: Gossip, from: NodeId | null): void {
   const { tree } = step.state;
   for (const node of tree.eager) if (node !== from) send(step, node, gossip);
@@ -79,8 +89,8 @@ function push(step: OverlayStep, gossip: Gossip, from: NodeId | null): void {
 }
 
 /**
- * Algorithm 1, dispatch: each peer gets what is owed to it in one message. A link that has become eager since a push did not carry
- * that payload, so the announcement goes out all the same.
+ * Sends each peer its queued announcements in one IHAVE (dispatch in Algorithm 1). This includes peers that
+ * have become eager since the push, because they did not receive the payload.
  */
 export function announceQueued(step: OverlayStep): void {
   const { tree } = step.state;
@@ -93,7 +103,9 @@ export function announceQueued(step: OverlayStep): void {
   }
 }
 
-/** Algorithm 2, Receive(GRAFT): the link joins the tree; what is asked for goes out if it is still kept. */
+/**
+ * Handles GRAFT (Algorithm 2): makes the link eager and sends the requested message if it is still stored.
+ */
 export function onGraft(step: OverlayStep, from: NodeId, { message }: Graft): void {
   const { tree, receipt } = step.state;
   if (tree.floods || !isNeighbour(tree, from)) return;
@@ -104,7 +116,7 @@ export function onGraft(step: OverlayStep, from: NodeId, { message }: Graft): vo
   send(step, from, { type: 'gossip', message: stored.message, round: stored.round, isRepair: false });
 }
 
-/** Algorithm 1, Receive(PRUNE). */
+/** Handles PRUNE by making the link lazy (Algorithm 1). */
 export function onPrune({ state }: OverlayStep, from: NodeId): void {
   if (!state.tree.floods) makeLazy(state.tree, from);
 }

@@ -2,7 +2,10 @@ import type { NodeId } from '../../../core/index.js';
 import { graftWindowMs } from '../limits.js';
 import type { OverlayStep } from '../step.js';
 
-/** Counts what a neighbour is answered: a small question must not bring about large answers without bound. */
+/**
+ * Counts one answer to a neighbour and returns whether it is within the rate limit. The limit stops small
+ * requests from triggering unbounded large answers.
+ */
 export function mayAnswer(
   { state, now }: OverlayStep,
   node: NodeId,

@@ -7,14 +7,20 @@ import type { Step } from '../step.js';
 
 const incarnationWrite: WriteId = 1;
 
-/** Claims the next incarnation. Until it is durable nothing is broadcast under it: a crash would use it twice. */
+/**
+ * Persists the next incarnation number. Nothing is broadcast until it is durable, because a crash could
+ * otherwise reuse it.
+ */
 export function claimIncarnation(step: Step, disk: DiskImage): void {
   const { origin } = step.state;
   origin.claimed = readIncarnation(disk) + 1;
   step.effects.push(writeIncarnation(incarnationWrite, origin.claimed));
 }
 
-/** The incarnation is durable. Answers with the broadcasts that have waited for it, oldest first. */
+/**
+ * Activates the incarnation number once it is durable. Returns the broadcasts that were waiting for it,
+ * oldest first.
+ */
 export function onIncarnationDurable(step: Step, write: WriteId): readonly Broadcast[] {
   const { origin } = step.state;
   if (write !== incarnationWrite) return [];
@@ -22,7 +28,10 @@ export function onIncarnationDurable(step: Step, write: WriteId): readonly Broad
   return origin.waiting.splice(0).map(({ request, payload }) => take(step, request, payload));
 }
 
-/** A user's broadcast, named and answered; null when it has to wait, or is refused. */
+/**
+ * Assigns an id to a user's broadcast and replies to the request. Returns null if the broadcast must wait or
+ * is refused.
+ */
 export function accept(step: Step, request: RequestId, payload: Uint8Array): Broadcast | null {
   const { origin, options } = step.state;
   if (payload.length > options.payloadBytesMax) {

@@ -1,4 +1,4 @@
-/** Whole numbers as disjoint ranges `[first, last]`, rising, with a gap between any two. */
+/** A set of integers, stored as ascending `[first, last]` ranges that neither overlap nor touch. */
 export type Ranges = [number, number][];
 export type ReadonlyRanges = readonly (readonly [number, number])[];
 
@@ -7,7 +7,7 @@ export function contains(ranges: ReadonlyRanges, value: number): boolean {
   return range !== undefined && range[0] <= value;
 }
 
-/** Adds one number, and joins what it bridges. */
+/** Adds one number to the set, merging ranges that become adjacent. */
 export function add(ranges: Ranges, value: number): void {
   const at = positionOf(ranges, value);
   const above = ranges[at];
@@ -23,7 +23,7 @@ export function add(ranges: Ranges, value: number): void {
   else ranges.splice(at, 0, [value, value]);
 }
 
-/** Adds all from 1 to `last`. */
+/** Adds all numbers from 1 to `last` to the set. */
 export function addUpTo(ranges: Ranges, last: number): void {
   if (last < 1) return;
   let end = last;
@@ -36,7 +36,7 @@ export function addUpTo(ranges: Ranges, last: number): void {
   ranges.splice(0, covered, [1, end]);
 }
 
-/** True when `others` hold a number that `ranges` do not. */
+/** Returns whether `others` contains a number that `ranges` does not. */
 export function lacksAny(ranges: ReadonlyRanges, others: ReadonlyRanges): boolean {
   return others.some(([first, last]) => {
     const holding = ranges[positionOf(ranges, first)];
@@ -44,14 +44,17 @@ export function lacksAny(ranges: ReadonlyRanges, others: ReadonlyRanges): boolea
   });
 }
 
-/** True for what `add` keeps up: whole numbers from 1, disjoint, rising, with gaps. */
+/**
+ * Returns whether the ranges are well formed: starting at 1 or above, ascending, and neither overlapping nor
+ * touching.
+ */
 export function areRanges(ranges: ReadonlyRanges): boolean {
   return ranges.every(
     ([first, last], i) => first >= 1 && last >= first && first > (ranges[i - 1]?.[1] ?? -1) + 1,
   );
 }
 
-/** The first range that ends at `value` or beyond: by halving. */
+/** Returns the index of the first range that ends at or after `value`, using binary search. */
 function positionOf(ranges: ReadonlyRanges, value: number): number {
   let low = 0;
   let high = ranges.length;

@@ -17,7 +17,7 @@ function rangesOf(values: readonly number[]): Ranges {
 }
 
 describe('ranges', () => {
-  it('hold what was added and nothing else, whatever the order', () => {
+  it('contains exactly the numbers that were added, in any order', () => {
     fc.assert(
       fc.property(numbers, numbers, fc.integer({ min: 0, max: 30 }), (values, others, upTo) => {
         const ranges = rangesOf(values);
@@ -48,13 +48,13 @@ describe('ranges', () => {
         [1, 2],
       ],
     ],
-  ] as const)('%j are none', (given) => {
+  ] as const)('rejects the malformed ranges %j', (given) => {
     expect(areRanges(given)).toBe(false);
   });
 });
 
-describe('what was received', () => {
-  it('of an origin’s oldest life is forgotten when there are too many, and nothing of it is taken any more', () => {
+describe('tracking received messages', () => {
+  it('forgets an origin’s oldest incarnation when there are too many, and ignores its messages', () => {
     const node = TestNode.withNeighbours(['b']);
     for (let life = 1; life <= incarnationsMax + 1; life++)
       node.deliver('b', gossipOf(broadcastOf('x', 1, life)));
@@ -63,10 +63,10 @@ describe('what was received', () => {
     expect(Object.keys(node.state.receipt.streams)).toHaveLength(incarnationsMax);
   });
 
-  it('has no room for more origins than the bound', () => {
+  it('rejects new origins when the origin table is full', () => {
     const options = parseOptions({});
     const { receipt } = createState({ self: 'a', run: 'run', voters: [], options, seed: 1 });
-    // One more is the node itself.
+    // The remaining entry is reserved for the node itself.
     const refused = Array.from({ length: originsMax - 1 }, (_, i) => `o${i}`).filter(
       (origin) => markReceived(receipt, { origin, incarnation: 1, sequence: 1 }) === null,
     );
@@ -76,7 +76,7 @@ describe('what was received', () => {
     expect(hasReceived(receipt, { origin: 'o5', incarnation: 1, sequence: 1 })).toBe(true);
   });
 
-  it('leaves hundreds of gaps open for what messages have overtaken: all that comes late is delivered', () => {
+  it('delivers all reordered messages even with hundreds of open gaps', () => {
     const node = TestNode.withNeighbours(['b']);
     const numbersOf = (first: number): number[] => Array.from({ length: 300 }, (_, i) => first + 2 * i);
     const came = [...numbersOf(2), ...numbersOf(1)].flatMap((sequence) =>
@@ -85,7 +85,7 @@ describe('what was received', () => {
     expect(came).toHaveLength(600);
   });
 
-  it('of one stream gives up its oldest gap where there are too many, and says so', () => {
+  it('abandons a stream’s oldest gap and emits a note when there are too many gaps', () => {
     const node = TestNode.withNeighbours(['b']);
     for (let i = 1; i <= rangesMax; i++)
       markReceived(node.state.receipt, { origin: 'x', incarnation: 1, sequence: 2 * i });
@@ -96,12 +96,12 @@ describe('what was received', () => {
       data: { origin: 'x', incarnation: 1, from: 1, to: 1 },
     });
     expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 1))))).toEqual([]);
-    // Before the first range there was a gap, too: to give that up joins no two ranges.
+    // Abandoning the gap before the first range merged no ranges, so a second gap was abandoned too.
     expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 3))))).toEqual([]);
     expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 5))))).toHaveLength(1);
   });
 
-  it('of different lives is told apart', () => {
+  it('distinguishes messages from different incarnations of an origin', () => {
     const node = TestNode.withNeighbours(['b']);
     expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 1, 2))))).toHaveLength(1);
     expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 1, 1))))).toHaveLength(1);
@@ -109,7 +109,7 @@ describe('what was received', () => {
   });
 });
 
-describe('what is told apart', () => {
+describe('tracking incarnations and origins', () => {
   const streams = (node: TestNode): readonly string[] => Object.keys(node.state.receipt.streams);
   const digest = (origin: string, incarnation: number): GossipMessage => ({
     type: 'digest',
@@ -119,7 +119,7 @@ describe('what is told apart', () => {
     isReply: true,
   });
 
-  it('are the newest lives, in whichever order they come', () => {
+  it('tracks the newest incarnations regardless of arrival order', () => {
     const node = TestNode.withNeighbours(['b']);
     for (let life = incarnationsMax; life >= 1; life--)
       node.deliver('b', gossipOf(broadcastOf('x', 1, life)));
@@ -133,13 +133,13 @@ describe('what is told apart', () => {
     expect(streams(node)).not.toContain('x 2');
   });
 
-  it('are no lives of origins of which nothing has come', () => {
+  it('does not track an incarnation from a digest if its origin is unknown', () => {
     const node = TestNode.withNeighbours(['b']);
     node.deliver('b', digest('x', 1));
     expect(streams(node)).toEqual([]);
   });
 
-  it('a message of one origin too many is refused, which is said, and goes no further', () => {
+  it('emits a note and does not forward a message from a new origin when the table is full', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.state.receipt.originCount = originsMax;
     expect(node.deliver('b', gossipOf(broadcastOf('x', 1)))).toEqual([
@@ -147,7 +147,7 @@ describe('what is told apart', () => {
     ]);
   });
 
-  it('the oldest gap is the first, or lies behind the first range', () => {
+  it('abandons the gap before the first range, or else the one after it', () => {
     const stream = (ranges: Ranges): Stream => ({
       origin: 'x',
       incarnation: 1,
@@ -175,12 +175,12 @@ describe('what is told apart', () => {
   });
 });
 
-describe('the store', () => {
+describe('the message store', () => {
   const kept = (node: TestNode): readonly string[] => node.state.receipt.order;
   const give = (node: TestNode, sequence: number, size: number): unknown =>
     node.deliver('b', gossipOf({ ...broadcastOf('x', sequence), payload: new Uint8Array(size) }));
 
-  it('lets the oldest go when there are too many bytes, and none before', () => {
+  it('evicts the oldest messages only when the byte limit is exceeded', () => {
     const node = TestNode.withNeighbours(['b'], { storedBytesMax: 16_384, payloadBytesMax: 16_384 });
     for (const sequence of [1, 2]) give(node, sequence, 8_192);
     expect(kept(node)).toEqual(['x 1 1', 'x 1 2']);
@@ -193,11 +193,11 @@ describe('the store', () => {
   });
 });
 
-describe('with fifo', () => {
+describe('with the fifo option', () => {
   const deliver = (node: TestNode, sequence: number): readonly number[] =>
     sequences(node.deliver('b', gossipOf(broadcastOf('x', sequence))));
 
-  it('a message waits for those before it, and is passed on all the same', () => {
+  it('holds a message back until earlier ones have been delivered', () => {
     const node = TestNode.withNeighbours(['b'], { fifo: true });
     expect(deliver(node, 3)).toEqual([]);
     expect(deliver(node, 1)).toEqual([1]);
@@ -205,7 +205,7 @@ describe('with fifo', () => {
     expect(node.state.receipt.heldCount).toBe(0);
   });
 
-  it('what does not come is given up after a while, for good', () => {
+  it('permanently abandons a gap after the timeout', () => {
     const node = TestNode.withNeighbours(['b'], { fifo: true, fifoGapMs: 1_000 });
     deliver(node, 3);
     node.now += 500;
@@ -218,7 +218,7 @@ describe('with fifo', () => {
     expect(deliver(node, 7)).toEqual([7]);
   });
 
-  it('is asked for so long, and then only as far as the next that waits: of each sender on its own', () => {
+  it('times out gaps separately for each origin, and emits a note for each', () => {
     const node = TestNode.withNeighbours(['b'], { fifo: true, fifoGapMs: 1_000 });
     const gapsTimer = (afterMs: number) => ({ type: 'setTimer', timer: 'gaps', afterMs });
     expect(node.deliver('b', gossipOf(broadcastOf('x', 1)))).not.toContainEqual(gapsTimer(1_000));
@@ -244,9 +244,9 @@ describe('with fifo', () => {
     expect(node.deliver('b', gossipOf(broadcastOf('x', 12)))).toContainEqual(gapsTimer(1_000));
   });
 
-  it('beyond the bound of all that wait, what has waited longest goes on without what it waits for', () => {
+  it('abandons the oldest gap when the limit on held messages is exceeded', () => {
     const node = TestNode.withNeighbours(['b'], { fifo: true });
-    // Neither waits who has nothing to wait for, nor longest who was heard first.
+    // Stream w has no gap, and stream y was seen before x but has waited less long.
     for (const origin of ['w', 'y']) node.deliver('b', gossipOf(broadcastOf(origin, 1)));
     for (const origin of ['x', 'y', 'z']) {
       node.deliver('b', gossipOf(broadcastOf(origin, 3)));
@@ -260,7 +260,7 @@ describe('with fifo', () => {
     expect(node.state.receipt.heldCount).toBe(heldMax);
   });
 
-  it('what waited in a life that is forgotten takes up nobody’s room: others’ messages still wait for their turn', () => {
+  it('discards the held messages of a forgotten incarnation without affecting other streams', () => {
     const node = TestNode.withNeighbours(['b'], { fifo: true });
     for (let life = 1; life <= 2 * incarnationsMax; life++)
       node.deliver('b', gossipOf(broadcastOf('y', 2, life)));
@@ -270,7 +270,7 @@ describe('with fifo', () => {
     expect(deliver(node, 1)).toEqual([1, 2]);
   });
 
-  it('delivers in order whatever the order in which they come', () => {
+  it('delivers in order for any arrival order', () => {
     const order = fc.shuffledSubarray(
       Array.from({ length: 12 }, (_, i) => i + 1),
       { minLength: 12 },

@@ -8,8 +8,8 @@ import { store } from './store.js';
 import { closeGapBeyond, hasReceived, markReceived } from './streams.js';
 
 /**
- * Takes a message if it is new: remembers it, keeps it, delivers it, or, with fifo, lets it wait for earlier ones.
- * Answers whether it was new.
+ * Records, stores and delivers a new message. With the `fifo` option, delivery waits for earlier messages.
+ * Returns false for a duplicate or a rejected origin.
  */
 export function receive(step: Step, message: Broadcast, round: number): boolean {
   const { receipt, options } = step.state;
@@ -34,7 +34,7 @@ function deliver(step: Step, { origin, incarnation, sequence, payload }: Broadca
 
 function holdBack(step: Step, stream: Stream, message: Broadcast): void {
   const { receipt } = step.state;
-  assert(message.sequence >= stream.nextDelivery, 'what counts as received is not taken again');
+  assert(message.sequence >= stream.nextDelivery, 'a message was received twice');
   receipt.held[messageKey(message)] = { message, since: step.now };
   receipt.heldCount += 1;
   stream.held += 1;
@@ -43,7 +43,7 @@ function holdBack(step: Step, stream: Stream, message: Broadcast): void {
   setGapsTimer(step, step.state.options.fifoGapMs);
 }
 
-/** Delivers what is next, as long as it is there. */
+/** Delivers the stream's held messages in order until the next gap. */
 function deliverInOrder(step: Step, stream: Stream): void {
   const { receipt } = step.state;
   for (;;) {
@@ -59,14 +59,14 @@ function deliverInOrder(step: Step, stream: Stream): void {
   stream.waitsSince = firstHeld(receipt, stream)?.since ?? null;
 }
 
-/** Of those that wait in this stream the one with the lowest sequence. */
+/** Returns the stream's held message with the lowest sequence number, or null. */
 function firstHeld({ held }: Receipt, stream: Stream): Held | null {
   if (stream.held === 0) return null;
   const waiting = Object.values(held).filter(({ message }) => isOf(message, stream));
   return waiting.reduce((a, b) => (a.message.sequence < b.message.sequence ? a : b));
 }
 
-/** Gives up the messages that the stream waits for: from now on they count as received. */
+/** Abandons the gap that blocks the stream. Its messages count as received from now on. */
 function skipGap(step: Step, stream: Stream): void {
   const { nextDelivery } = stream;
   const to = firstHeld(step.state.receipt, stream)?.message.sequence ?? nextDelivery;
@@ -85,7 +85,7 @@ function longestWaiting({ streams }: Receipt): Stream {
   return waiting.reduce((a, b) => ((a.waitsSince ?? 0) <= (b.waitsSince ?? 0) ? a : b));
 }
 
-/** With fifo: streams that have waited for too long go on without what they wait for. */
+/** With the `fifo` option, abandons the gaps that have blocked their streams for too long. */
 export function onGapsTimeout(step: Step): void {
   const { receipt, options } = step.state;
   receipt.gapsTimerSet = false;

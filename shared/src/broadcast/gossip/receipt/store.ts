@@ -2,7 +2,7 @@ import { type Broadcast, isOf, type Life, type MessageId, messageKey } from '../
 import type { GossipOptions } from '../options.js';
 import type { Receipt, Stored } from '../state.js';
 
-/** Keeps a message for who asks; the oldest go when there is no room. */
+/** Stores a message for peers that may request it, evicting the oldest messages when the store is full. */
 export function store(receipt: Receipt, message: Broadcast, round: number, options: GossipOptions): void {
   const key = messageKey(message);
   receipt.stored[key] = { message, round };
@@ -20,7 +20,7 @@ function evictOldest(receipt: Receipt): void {
   delete receipt.stored[key];
 }
 
-/** Keeps nothing of this life any more. */
+/** Removes all stored messages of one stream. */
 export function dropStored(receipt: Receipt, life: Life): void {
   receipt.order = receipt.order.filter((key) => {
     const message = receipt.stored[key]?.message;

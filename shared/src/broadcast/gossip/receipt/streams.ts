@@ -5,14 +5,17 @@ import type { Receipt, Stream } from '../state.js';
 import { add, addUpTo, contains } from './ranges.js';
 import { dropStored } from './store.js';
 
-/** Whether the message was received, or counts as received: of a life that is forgotten. */
+/** Returns whether the message has been received. Messages from a forgotten incarnation count as received. */
 export function hasReceived(receipt: Receipt, id: MessageId): boolean {
   if (isForgotten(receipt, id)) return true;
   const stream = findStream(receipt, id);
   return stream !== null && contains(stream.ranges, id.sequence);
 }
 
-/** True when nothing of this life of the origin is kept or delivered any more: there have been too many since. */
+/**
+ * Returns whether this incarnation of the origin is too old to be tracked. Its messages are neither stored
+ * nor delivered.
+ */
 export function isForgotten(receipt: Receipt, { origin, incarnation }: Life): boolean {
   const lives = livesOf(receipt, origin) ?? [];
   return lives.length >= incarnationsMax && incarnation < (lives[0] ?? 0);
@@ -23,7 +26,10 @@ export function findStream({ streams }: Receipt, life: Life): Stream | null {
   return Object.hasOwn(streams, key) ? (streams[key] ?? null) : null;
 }
 
-/** Marks a message as received. Answers its stream, or null when it must not be taken: its origin is one too many. */
+/**
+ * Marks a message as received and returns its stream. Returns null if its origin is new and the origin table
+ * is full.
+ */
 export function markReceived(receipt: Receipt, id: MessageId): Stream | null {
   const stream = findStream(receipt, id) ?? openStream(receipt, id);
   if (stream === null) return null;
@@ -32,15 +38,18 @@ export function markReceived(receipt: Receipt, id: MessageId): Stream | null {
 }
 
 /**
- * Takes note that somebody knows of this life. All nodes come to know the same newest lives by that, and forget the same old ones:
- * else one would be sent again and again what it has forgotten.
+ * Starts tracking an incarnation that a peer has mentioned. All nodes then track the same newest incarnations
+ * and forget the same old ones, so that none is repeatedly sent messages that it has forgotten.
  */
 export function hearOfLife(receipt: Receipt, life: Life): void {
   const isOfUse = livesOf(receipt, life.origin) !== null && !isForgotten(receipt, life);
   if (isOfUse && findStream(receipt, life) === null) openStream(receipt, life);
 }
 
-/** Gives up what is missing first, where too much is missing: it counts as received. Answers with what, or null. */
+/**
+ * If the stream has more than `max` ranges, marks its oldest gap as received and returns that gap. Otherwise
+ * returns null.
+ */
 export function closeGapBeyond({ ranges }: Stream, max: number): { from: number; to: number } | null {
   const [first, second] = ranges;
   if (ranges.length <= max || first === undefined || second === undefined) return null;
@@ -53,7 +62,10 @@ function livesOf({ lives }: Receipt, origin: NodeId): number[] | null {
   return Object.hasOwn(lives, origin) ? (lives[origin] ?? null) : null;
 }
 
-/** Where there is one life too many, the oldest is forgotten. Null when the origin itself is one too many. */
+/**
+ * Creates a stream, forgetting the origin's oldest incarnation if there are too many. Returns null if the
+ * origin table is full.
+ */
 function openStream(receipt: Receipt, { origin, incarnation }: Life): Stream | null {
   let lives = livesOf(receipt, origin);
   if (lives === null) {
@@ -71,10 +83,13 @@ function openStream(receipt: Receipt, { origin, incarnation }: Life): Stream | n
   return stream;
 }
 
-/** Neighbours that have forgotten this life, too, would be sent its messages for ever; and held ones take up others' room. */
+/**
+ * Removes a stream with its stored and held messages. Otherwise they would be sent forever to neighbours that
+ * have also forgotten the stream, and would use up capacity.
+ */
 function forget(receipt: Receipt, life: Life): void {
   const stream = findStream(receipt, life);
-  assert(stream !== null, 'a life that is told apart has a stream');
+  assert(stream !== null, 'a tracked incarnation must have a stream');
   delete receipt.streams[streamKey(life)];
   dropStored(receipt, life);
   for (const [key, { message }] of Object.entries(receipt.held))
@@ -82,7 +97,7 @@ function forget(receipt: Receipt, life: Life): void {
   receipt.heldCount -= stream.held;
 }
 
-/** All streams in the order of their keys. */
+/** Returns all streams, sorted by key. */
 export function sortedStreams({ streams }: Receipt): (readonly [key: string, stream: Stream])[] {
   return Object.entries(streams).sort(([a], [b]) => compareIds(a, b));
 }

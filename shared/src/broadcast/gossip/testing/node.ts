@@ -16,14 +16,17 @@ type GossipEvent = ProcessEvent<GossipMessage>;
 type GossipEffect = Effect<GossipMessage>;
 export type Sent = { readonly to: NodeId; readonly message: GossipMessage };
 
-/** When steps of single nodes happen, unless a test says otherwise, ms. */
+/** The initial clock value of a `TestNode`, in milliseconds. */
 export const nowMs = 10_000;
 
-/** One node `a` whose every step is watched by the invariants. A rule that falls fails the test. */
+/**
+ * A test harness for a single gossip node, by default `a`. It checks the invariants after every step and
+ * throws on a violation.
+ */
 export class TestNode<State extends GossipState = OverlayState> {
   readonly state: State;
   readonly self: NodeId;
-  /** Its effects when it started. */
+  /** The effects of the node's start event. */
   readonly started: readonly GossipEffect[];
   readonly #checker: GossipChecker;
   now = nowMs;
@@ -37,7 +40,7 @@ export class TestNode<State extends GossipState = OverlayState> {
     this.step({ type: 'persisted', now: this.now, write: 1 });
   }
 
-  /** With these neighbours, each of which has a link and has joined; all links of the tree are eager. */
+  /** Creates a node with the given neighbours, all of them connected, joined and eager. */
   static withNeighbours(neighbours: readonly NodeId[], options: Partial<GossipOptions> = {}): TestNode {
     const node = new TestNode(options);
     for (const peer of neighbours) {
@@ -55,7 +58,9 @@ export class TestNode<State extends GossipState = OverlayState> {
     return effects;
   }
 
-  /** Lets the checker know that what others broadcast was asked of them. */
+  /**
+   * Registers other nodes' broadcasts with the checker, so that delivering them does not violate integrity.
+   */
   #allow(message: GossipMessage): void {
     const carried = message.type === 'repair' ? message.messages : message.type === 'gossip' ? [message] : [];
     for (const { message: broadcast } of carried) {
@@ -91,7 +96,7 @@ export function bytes(text: string): Uint8Array {
   return Uint8Array.from(text, (letter) => letter.charCodeAt(0));
 }
 
-/** The `sequence`th broadcast of somebody else. */
+/** Builds a test broadcast with the given origin and sequence number. */
 export function broadcastOf(origin: NodeId, sequence: number, incarnation = 1): Broadcast {
   return { origin, incarnation, sequence, payload: bytes(`${origin}${sequence}`) };
 }
@@ -106,7 +111,7 @@ export function sent(effects: readonly GossipEffect[]): readonly Sent[] {
   );
 }
 
-/** Whom messages of this type went to. */
+/** Returns the nodes to which the effects send a message of this type. */
 export function receivers(effects: readonly GossipEffect[], type: GossipMessage['type']): readonly NodeId[] {
   return sent(effects).flatMap(({ to, message }) => (message.type === type ? [to] : []));
 }
@@ -117,7 +122,7 @@ export function delivered(effects: readonly GossipEffect[]): readonly Delivery[]
   );
 }
 
-/** Sequences that were delivered, in order. */
+/** Returns the sequence numbers that the effects deliver, in order. */
 export function sequences(effects: readonly GossipEffect[]): readonly number[] {
   return delivered(effects).map(({ sequence }) => sequence);
 }

@@ -11,7 +11,7 @@ export function solo(options: object = {}, voters?: readonly string[]): Server {
   return new Solo<ReliableState, ReliableMessage>(reliableServer, init);
 }
 
-/** The other node has nothing, and has said so: from here on it is given what it lacks. */
+/** Delivers an empty digest from each node, after which the server starts sending it messages. */
 export function meet(server: Server, ...nodes: readonly string[]): void {
   for (const node of nodes) server.deliver(node, { type: 'digest', holdings: [], asks: false });
 }

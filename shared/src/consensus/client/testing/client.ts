@@ -14,7 +14,10 @@ export const opened = createStore().apply(1, encodeOpenSession('client', 'z'));
 export const result = (text: string): Uint8Array => encodeAnswer({ kind: 'result', result: bytes(text) });
 export const expired = encodeAnswer({ kind: 'session-expired' });
 
-/** A client at `z`; numbers of requests are told without those of earlier lives. */
+/**
+ * Drives a client Process on node `z` and formats its effects as lines. Request ids omit the incarnation
+ * offset.
+ */
 export class Client {
   readonly state: ClientState;
   nowMs = 0;
@@ -65,7 +68,7 @@ function lineOf(effect: Effect<ClientMessage>): string {
     : message.type;
 }
 
-/** A write with its place in the session, and the first that is not answered yet. */
+/** Formats a request. A write shows its sequence number and the first unanswered one. */
 function requestOf({ request, mode, body }: ClientRequest): string {
   const command = mode === 'read' ? null : decodeLogCommand(body);
   if (command === null)

@@ -8,14 +8,20 @@ import type { MultiPaxosState } from '../state.js';
 
 export type Sent = readonly (readonly [to: string, message: MultiPaxosMessage])[];
 
-/** Node `a` of three, whose ballots are 1, 4, 7, or of these. What it says to itself it hears once that is on disk. */
+/**
+ * A single Multi-Paxos server under test, by default `a` of three voters with ballots 1, 4, 7. Its messages
+ * to itself are delivered once they are durable.
+ */
 export class Server extends Solo<MultiPaxosState, MultiPaxosMessage> {
   constructor(options: object = {}, voters: readonly string[] = ['a', 'b', 'c'], self = 'a') {
     super(multiPaxosServer, { options: parseOptions(options), voters, self });
     this.start(...voters.filter((voter) => voter !== self));
   }
 
-  /** All that follows from these effects at this node alone. Answers with what it says to others. */
+  /**
+   * Completes all writes and delivers the server's messages to itself until none are left. Returns its
+   * messages to other nodes.
+   */
   settle(effects: readonly Effect<MultiPaxosMessage>[]): Sent {
     const { self } = this.state;
     const said = [...sent(effects), ...sent(this.flush())];

@@ -6,7 +6,7 @@ import type { PbftMessage, Request } from '../messages.js';
 import { type PbftOptions, parseOptions } from '../options.js';
 
 export const voters = ['r0', 'r1', 'r2', 'r3'];
-/** Its requests are numbered from here on. */
+/** The request numbers of a client's first incarnation start just above this value. */
 export const life = 2 ** 32;
 const operation: Uint8Array = Uint8Array.of(1, 2, 3);
 export const opened = createStore().apply(1, encodeOpenSession('client', 'z'));
@@ -15,14 +15,17 @@ export const answered = (byte: number): Uint8Array =>
 
 type Place = { readonly self?: string; readonly voters?: readonly string[]; readonly incarnation?: number };
 
-/** A client, on `z` by default, and what it is told and does. */
+/**
+ * A test harness for one PBFT client, by default on node `z`. Its methods feed events to the client and
+ * return the effects.
+ */
 export class Client {
   readonly state: ClientState;
-  /** What it did as it began. */
+  /** The effects of the client's start event. */
   readonly begun: readonly Effect<PbftMessage>[];
   nowMs = 1_000;
   #nextRequest = 1;
-  /** When its timer is due; null when it is not set. */
+  /** The time at which the retry timer fires, or null if it is not set. */
   #wakeAt: number | null = null;
 
   constructor(options: Partial<PbftOptions> = {}, place: Place = {}) {
@@ -73,12 +76,12 @@ export class Client {
     });
   }
 
-  /** Lets time pass: its timer fires as it is due, and no sooner. */
+  /** Advances the clock by `ms`, firing the retry timer whenever it is due, and returns the effects. */
   pass(ms: number): readonly Effect<PbftMessage>[] {
     const until = this.nowMs + ms;
     const effects: Effect<PbftMessage>[] = [];
     for (let fired = 0; this.#wakeAt !== null && this.#wakeAt <= until; fired++) {
-      if (fired > 1_000) throw new Error('the timer fires without end');
+      if (fired > 1_000) throw new Error('the retry timer keeps firing');
       this.nowMs = this.#wakeAt;
       this.#wakeAt = null;
       effects.push(...this.step({ type: 'timeout', now: this.nowMs, timer: 'retry' }));
@@ -87,7 +90,7 @@ export class Client {
     return effects;
   }
 
-  /** Its timer fires now, whenever it was due. */
+  /** Advances the clock by `ms` and then fires the retry timer, whether or not it is due. */
   later(ms: number): readonly Effect<PbftMessage>[] {
     this.nowMs += ms;
     return this.step({ type: 'timeout', now: this.nowMs, timer: 'retry' });
@@ -116,7 +119,7 @@ export const sequencesIn = (request: Request | undefined): unknown[] =>
       : command?.kind;
   });
 
-/** With its session open, and a first command answered. */
+/** Creates a test client that has opened its session and completed one command. */
 export function ready(options: Partial<PbftOptions> = {}): Client {
   const client = new Client(options);
   client.propose();

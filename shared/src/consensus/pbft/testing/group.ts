@@ -22,7 +22,7 @@ type PbftEvent = ProcessEvent<PbftMessage>;
 type EventBody = PbftEvent extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
 type PbftEffect = Effect<PbftMessage>;
 
-/** A message on its way; one that announces a snapshot has it with it. */
+/** A message that has been sent but not yet delivered, with its snapshot if it announces one. */
 export type Flight = {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -45,14 +45,17 @@ type Node = {
   durableWrite: WriteId;
   isUp: boolean;
   timers: { [timer: string]: number };
-  /** The snapshot that came with the step under way. */
+  /** The snapshot that arrived with the message currently being processed. */
   received: Uint8Array | null;
 };
 
-/** Writes until a disk rests, messages until a group does, and timers within one wait: beyond, it would go on for ever. */
+/**
+ * Maximum number of writes, deliveries or timer firings in one call before the harness assumes an infinite
+ * loop.
+ */
 const roundsMax = 1_000;
 
-/** A rule of PBFT's fell in a test's group. */
+/** Thrown when a step in a `TestGroup` violates a PBFT invariant. */
 export class RuleFell extends Error {
   constructor(readonly violation: Violation) {
     super(`${violation.rule} at ${violation.node}: ${violation.why}`);
@@ -60,21 +63,22 @@ export class RuleFell extends Error {
 }
 
 /**
- * A few replicas on one desk, `r0` the primary of view 0: messages lie in `flights` until a test delivers or drops them, writes
- * wait until they are flushed, timers fire when the test says so or as its clock goes on. Every step of a replica that
- * does not lie is checked against PBFT's rules; who lies is the test's to play.
+ * A test harness for a group of PBFT replicas, with `r0` as the primary of view 0. Messages stay in `flights`
+ * until the test delivers or drops them, writes stay pending until flushed, and timers fire on request or as
+ * the clock advances. Every step of a correct replica is checked against the invariants. The test itself
+ * plays the Byzantine replicas.
  */
 export class TestGroup {
   readonly ids: readonly NodeId[];
   readonly options: PbftOptions;
   readonly flights: Flight[] = [];
   readonly replies: { readonly from: NodeId; readonly to: NodeId; readonly message: ReplyMessage }[] = [];
-  /** Who has undone what it had executed tentatively. */
+  /** The replicas that have rolled back a tentative execution. */
   readonly rolledBack: NodeId[] = [];
   readonly reads: { readonly from: NodeId; readonly result: Uint8Array }[] = [];
   readonly notes: { readonly node: NodeId; readonly code: string; readonly data: object }[] = [];
   nowMs = 1_000;
-  /** Hears of each step, before its effects are carried out. */
+  /** Called after each step, before its effects are performed. */
   onStep: (id: NodeId, event: PbftEvent, effects: readonly PbftEffect[]) => void = () => undefined;
   readonly #nodes = new Map<NodeId, Node>();
   readonly #checker: PbftChecker;
@@ -98,7 +102,7 @@ export class TestGroup {
     return this.#node(id).store;
   }
 
-  /** The keys that a replica has written, each as often as it was. */
+  /** Returns the keys that a replica has written to disk, once per write. */
   written(id: NodeId): readonly string[] {
     return this.#node(id).disk.written;
   }
@@ -107,7 +111,10 @@ export class TestGroup {
     return this.#node(id).isUp;
   }
 
-  /** The test plays this one from now on: it takes no steps, and no rule is asked of it. */
+  /**
+   * Marks a replica as Byzantine. It no longer takes steps or has its invariants checked, and the test sends
+   * messages in its name.
+   */
   lie(id: NodeId): void {
     this.#checker.lies(id);
     this.#node(id).isUp = false;
@@ -134,18 +141,18 @@ export class TestGroup {
     return Object.keys(this.#node(id).timers);
   }
 
-  /** How long a timer still runs, in ms; 0 where it does not. */
+  /** Returns the time until a timer fires in milliseconds, or 0 if it is not set. */
   runsMs(id: NodeId, timer: string): number {
     return (this.#node(id).timers[timer] ?? this.nowMs) - this.nowMs;
   }
 
-  /** Makes everything written so far durable, at one node or at all. */
+  /** Completes all pending disk writes of one node, or of all nodes. */
   flush(id?: NodeId): void {
     for (const each of id === undefined ? this.ids : [id]) {
       const node = this.#node(each);
       let done = 0;
       for (let next = node.writes.shift(); next !== undefined; next = node.writes.shift()) {
-        if (done++ > roundsMax) throw new Error(`${each} writes without end`);
+        if (done++ > roundsMax) throw new Error(`${each} keeps writing to disk`);
         const event = next.perform();
         if (next.write !== null) node.durableWrite = next.write;
         this.#release(node);
@@ -154,7 +161,7 @@ export class TestGroup {
     }
   }
 
-  /** Hands a message over, as the host does once it has checked the signatures. */
+  /** Delivers a message, as the runtime does after verifying its signatures. */
   deliver({ from, to, message, snapshot: data }: Flight): void {
     if (data === undefined) {
       this.step(to, { type: 'deliver', from, message });
@@ -167,12 +174,15 @@ export class TestGroup {
     this.step(from, { type: 'snapshotSent', to, ok: this.isUp(to) });
   }
 
-  /** What a liar, or a client, says to some replicas. */
+  /** Delivers a message from a client or a Byzantine replica to the given replicas. */
   say(from: NodeId, message: PbftMessage, ...to: readonly NodeId[]): void {
     for (const each of to) this.deliver({ from, to: each, message });
   }
 
-  /** Delivers and flushes until nothing is under way; `reaches` says which messages arrive, the others are lost. */
+  /**
+   * Flushes writes and delivers messages until none are left. Messages for which `reaches` returns false are
+   * dropped.
+   */
   settle(reaches: (flight: Flight) => boolean = () => true): void {
     for (let rounds = 0; rounds < roundsMax; rounds++) {
       this.flush();
@@ -182,10 +192,10 @@ export class TestGroup {
       else if (flight.snapshot !== undefined)
         this.step(flight.from, { type: 'snapshotSent', to: flight.to, ok: false });
     }
-    throw new Error('the group never comes to rest');
+    throw new Error('the group keeps sending messages');
   }
 
-  /** Lets time pass: timers fire as they are due, messages arrive at once. */
+  /** Advances the clock by `ms`, firing timers when they are due and delivering messages immediately. */
   pass(ms: number, reaches: (flight: Flight) => boolean = () => true): void {
     const until = this.nowMs + ms;
     for (let fired = 0; fired < roundsMax; fired++) {
@@ -198,17 +208,20 @@ export class TestGroup {
       this.nowMs = Math.max(this.nowMs, due.at);
       this.fire(due.id, due.timer);
     }
-    throw new Error('timers fire without end');
+    throw new Error('timers keep firing');
   }
 
-  /** A client's request, told to these replicas. */
+  /** Sends a new request from `client` to the given replicas, and returns it. */
   ask(client: NodeId, ...to: readonly NodeId[]): Request {
     const asked = request(client, this.#nextRequest++);
     this.say(client, { type: 'request', request: asked }, ...to);
     return asked;
   }
 
-  /** So many requests, each in a batch of its own, ordered by the primary and executed wherever `reaches` lets them. */
+  /**
+   * Sends `count` requests to the primary one at a time, delivering the messages that `reaches` allows after
+   * each.
+   */
   order(count: number, primary: NodeId, reaches: (flight: Flight) => boolean = () => true): void {
     for (let i = 0; i < count; i++) {
       this.ask('client', primary);
@@ -230,7 +243,7 @@ export class TestGroup {
     this.#start(id);
   }
 
-  /** Messages of one kind that lie about. */
+  /** Returns the undelivered messages of the given type. */
   underWay<Type extends PbftMessage['type']>(type: Type): readonly (Flight & { message: { type: Type } })[] {
     return this.flights.filter(
       (flight): flight is Flight & { message: { type: Type } & PbftMessage } => flight.message.type === type,
@@ -247,7 +260,7 @@ export class TestGroup {
 
   #node(id: NodeId): Node {
     const node = this.#nodes.get(id);
-    if (node === undefined) throw new Error(`there is no ${id}`);
+    if (node === undefined) throw new Error(`unknown node ${id}`);
     return node;
   }
 
@@ -370,7 +383,7 @@ export class TestGroup {
 
   #installSnapshot(node: Node, { index, meta, ops }: Extract<PbftEffect, { type: 'installSnapshot' }>): void {
     const data = node.received;
-    if (data === null) throw new Error('a snapshot is installed in the step that hears of it');
+    if (data === null) throw new Error('a snapshot must be installed in the step that receives it');
     const perform = (): EventBody => {
       keep(node.disk, ops);
       node.store.restore(data);
@@ -389,7 +402,7 @@ export class TestGroup {
 
 function keep(disk: Disk, ops: readonly DiskOp[]): void {
   for (const op of ops) {
-    if (op.kind !== 'set') throw new Error(`a replica has no log on its disk: ${op.kind}`);
+    if (op.kind !== 'set') throw new Error(`unexpected disk operation for a PBFT replica: ${op.kind}`);
     disk.values[op.key] = op.value;
     disk.written.push(op.key);
   }

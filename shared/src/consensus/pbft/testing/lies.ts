@@ -14,7 +14,9 @@ import type {
 import { demandedBy } from '../new-view.js';
 import { nothingStable } from '../state.js';
 
-/** Statements as their signers' hosts would have signed them: what a test says, it says with that node's key. */
+/**
+ * Builds a statement from any signer. `TestGroup` does not verify signatures, so it counts as validly signed.
+ */
 export function signed<Body>(signer: NodeId, statement: string, body: Body): Signed<Body> {
   return { signer, instance: serverInstance, statement, body, signature: null };
 }
@@ -46,7 +48,7 @@ export function prepare(backup: NodeId, body: ProposalBody): SignedPrepare {
   return signed(backup, 'prepare', body);
 }
 
-/** As if `primary` had proposed it and `backups` had agreed. */
+/** Builds a prepared certificate with a pre-prepare from `primary` and prepares from `backups`. */
 export function certificate(
   primary: NodeId,
   backups: readonly NodeId[],
@@ -67,7 +69,7 @@ export function viewChange(
   return signed(signer, 'view-change', { view, stable, prepared });
 }
 
-/** As `primary` would begin its view with these, or with other proposals than they demand. */
+/** Builds a NEW-VIEW from these view changes. Pass `proposals` to replace the correct pre-prepares. */
 export function newView(
   primary: string,
   view: number,

@@ -3,11 +3,15 @@ import { told } from '../../../testing/index.js';
 import type { PbftMessage } from '../messages.js';
 import type { TestGroup } from './group.js';
 
-/** A message, and its receivers: what is said to several replicas is one line with all of them in front. */
+/**
+ * Matches a transcript line for a sent message. A message to several replicas is one line that starts with
+ * all its receivers.
+ */
 const sending = /^([\w ]+) <- (.*)$/;
 
 /**
- * Writes down all that one replica does from now on: a line for what happens to it, and one for each effect, in short.
+ * Starts recording a replica's steps. The returned array gains one line for each event and one for each
+ * effect.
  */
 export function transcribe(group: TestGroup, watched: NodeId): readonly string[] {
   const digests = new Map<string, string>();
@@ -22,8 +26,8 @@ export function transcribe(group: TestGroup, watched: NodeId): readonly string[]
 }
 
 /**
- * Each effect in a line. Digests are letters, in the order in which they come up; a statement is its signer, what it is, and its view and
- * place: `r1 prepare 0/2 B`.
+ * Formats each effect as one short line. Digests become letters in order of first appearance, and a statement
+ * becomes its signer, type, view and sequence number, for example `r1 prepare 0/2 B`.
  */
 export function toldInShort(
   effects: readonly Effect<PbftMessage>[],

@@ -44,12 +44,12 @@ type Node = {
   timers: { [timer: string]: number };
 };
 
-/** All messages but those from and to these nodes. */
+/** Returns a message filter that drops all messages to or from the given nodes. */
 export function without(...nodes: readonly NodeId[]): (flight: Flight) => boolean {
   return ({ from, to }) => !nodes.includes(from) && !nodes.includes(to);
 }
 
-/** A rule of Raft's fell in a test's cluster. */
+/** Thrown when a step in a `TestCluster` violates a Raft invariant. */
 export class RuleFell extends Error {
   constructor(readonly violation: Violation) {
     super(`${violation.rule} at ${violation.node}: ${violation.why}`);
@@ -57,21 +57,22 @@ export class RuleFell extends Error {
 }
 
 /**
- * A few servers on one desk: messages lie in `flights` until a test delivers or drops them, writes wait until they are
- * flushed, timers fire when the test says so or as its clock goes on. Every step is checked against Raft's rules.
+ * A manually driven Raft cluster for tests. Messages wait in `inFlight` until they are delivered or dropped,
+ * writes wait for `flush`, and timers fire on demand or as the clock advances. Every step is checked against
+ * Raft's invariants.
  */
 export class TestCluster {
   readonly ids: readonly NodeId[];
-  /** Whom the cluster begins with; the others wait to be made voters. */
+  /** The initial voters. The other nodes wait until they are added. */
   readonly voters: readonly NodeId[];
   readonly options: RaftOptions;
   readonly flights: Flight[] = [];
-  /** What the store of each node was given, by index. */
+  /** The entries applied to each node's store, in index order. */
   readonly applied: { [node: NodeId]: { index: Index; reign: number; command: Uint8Array | null }[] } = {};
-  /** Answers to clients. */
+  /** All responses sent to clients. */
   readonly answers: ClientResponse[] = [];
   readonly replies: { readonly client: NodeId; readonly message: RaftMessage }[] = [];
-  /** What the store of a node answers to an entry; entry 1 comes again when the node has restarted. */
+  /** Computes the store's result for an entry. After a restart, a node applies entries again from index 1. */
   execute: (node: NodeId, index: Index, command: Uint8Array | null) => Uint8Array = (
     _node,
     _index,
@@ -121,13 +122,13 @@ export class TestCluster {
     return effects;
   }
 
-  /** Fires a timer at once. */
+  /** Fires a timer immediately. */
   fire(id: NodeId, timer: string): void {
     delete this.#node(id).timers[timer];
     this.step(id, { type: 'timeout', timer });
   }
 
-  /** Makes everything written so far durable, at one node or at all. */
+  /** Completes all pending disk writes of one node, or of all nodes. */
   flush(id?: NodeId): void {
     for (const each of id === undefined ? this.ids : [id]) {
       const node = this.#node(each);
@@ -153,12 +154,15 @@ export class TestCluster {
     this.step(from, { type: 'snapshotSent', to, ok });
   }
 
-  /** A message is lost; the host notices when it was a snapshot. */
+  /** Drops a message. If it is a snapshot, the sender is notified that the transfer failed. */
   lose({ from, to, message }: Flight): void {
     if (message.type === 'installSnapshot') this.step(from, { type: 'snapshotSent', to, ok: false });
   }
 
-  /** Delivers and flushes until nothing is under way; `reaches` says which messages arrive, the others are lost. */
+  /**
+   * Delivers messages and flushes writes until none are pending. Messages that fail `shouldDeliver` are
+   * dropped.
+   */
   settle(reaches: (flight: Flight) => boolean = () => true): void {
     for (let rounds = 0; rounds < 10_000; rounds++) {
       this.flush();
@@ -167,10 +171,10 @@ export class TestCluster {
       if (reaches(flight)) this.deliver(flight);
       else this.lose(flight);
     }
-    throw new Error('the cluster never comes to rest');
+    throw new Error('the cluster did not settle within 10,000 messages');
   }
 
-  /** Lets time pass: timers fire as they are due, messages arrive at once. */
+  /** Advances the clock by `ms`, firing timers as they become due and delivering messages without delay. */
   pass(ms: number, reaches: (flight: Flight) => boolean = () => true): void {
     const until = this.nowMs + ms;
     for (;;) {
@@ -183,9 +187,9 @@ export class TestCluster {
     this.nowMs = until;
   }
 
-  /** Makes `id` the leader by an election that it starts now; its first entry is committed everywhere that is reached. */
+  /** Makes `id` start an election now and settles the cluster. Throws if `id` does not become leader. */
   elect(id: NodeId, reaches: (flight: Flight) => boolean = () => true): void {
-    for (const other of this.ids) Object.assign(this.state(other), { guard: noGuard });
+    for (const other of this.ids) Object.assign(this.state(other), { grant: noGuard });
     this.fire(id, 'election');
     this.settle(reaches);
     if (this.state(id).role.name !== 'leader') throw new Error(`${id} was not elected`);
@@ -226,7 +230,10 @@ export class TestCluster {
     return request;
   }
 
-  /** Asks `id` to change voters or leader, as a client does that `id` has told who serves. */
+  /**
+   * Sends `id` a request to change the voters or the leader, from a client that knows its latest
+   * configuration.
+   */
   control(id: NodeId, action: ControlAction): number {
     const request = this.#nextRequest++;
     const { configuration } = serversOf(this.state(id));
@@ -244,19 +251,22 @@ export class TestCluster {
     return this.control(id, { kind: 'transferLeadership', to });
   }
 
-  /** What a client's request was answered: a status, or the reason of a refusal; [] while it waits. */
+  /**
+   * Returns the status, or the refusal reason, of each response to a request. The list is empty while the
+   * request is pending.
+   */
   answered(request: number | undefined): string[] {
     const answers = this.answers.filter((answer) => answer.request === request);
     return answers.map((answer) => (answer.status === 'refused' ? answer.reason : answer.status));
   }
 
-  /** The commands that a node's store was given, in order. */
+  /** Returns the commands applied to a node's store, in order. */
   commands(id: NodeId): string[] {
     const entries = this.applied[id] ?? [];
     return entries.flatMap(({ command }) => (command === null ? [] : [String.fromCharCode(...command)]));
   }
 
-  /** Who leads in the newest term, if anybody does. */
+  /** Returns the running leader with the highest term, or null. */
   leader(): NodeId | null {
     const leaders = this.ids.filter((id) => this.isUp(id) && this.state(id).role.name === 'leader');
     return leaders.sort((a, b) => this.state(b).currentTerm - this.state(a).currentTerm)[0] ?? null;
@@ -278,7 +288,7 @@ export class TestCluster {
     this.step(id, { type: 'start', disk: { ...disk, log: [...disk.log] } });
   }
 
-  /** Random numbers of the test's own, from the cluster's seed. */
+  /** Returns a random integer in [min, max], derived from the cluster's seed. */
   random(min: number, max: number): number {
     return nextInt(this.#random, min, max);
   }
@@ -301,7 +311,7 @@ export class TestCluster {
     return { state, disk, writes: [], held: [], durableWrite: 0, isUp: true, timers: {} };
   }
 
-  /** The timer that is due first. */
+  /** Returns the timer that is due first on any node. */
   nextTimer(): { readonly id: NodeId; readonly timer: string; readonly at: number } | null {
     let first: { readonly id: NodeId; readonly timer: string; readonly at: number } | null = null;
     for (const [id, { timers }] of this.#nodes) {
@@ -387,7 +397,10 @@ export class TestCluster {
     }
   }
 
-  /** Delivers up to `count` messages that lie about, in any order, some of them twice, and flushes now and then. */
+  /**
+   * Delivers up to `count` in-flight messages in random order, randomly duplicating messages and flushing
+   * writes.
+   */
   disorder(count: number): void {
     for (let i = 0; i < count && this.flights.length > 0; i++) {
       const flight = this.flights[this.random(0, this.flights.length - 1)];

@@ -60,7 +60,7 @@ export const reconfigure = (request: number, ...voters: readonly NodeId[]): Raft
   action: { kind: 'reconfigure', voters },
 });
 
-/** Server `a` of a, b, c with this configuration in its log. */
+/** Creates server `a` of the voters a, b and c, with the given configuration appended to its log. */
 export function holding(configuration: Configuration, options = {}): RaftState {
   const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
   deliver(state, 'b', append([entry(1, configuration)]), 0);
@@ -68,13 +68,13 @@ export function holding(configuration: Configuration, options = {}): RaftState {
   return state;
 }
 
-/** The configurations that a node's log holds, oldest first. */
+/** Returns the configurations in a node's log, oldest first. */
 export function configurations(cluster: TestCluster, id: NodeId): readonly Configuration[] {
   const { entries } = cluster.state(id).log;
   return entries.flatMap((held) => (held.kind === 'configuration' ? [held.configuration] : []));
 }
 
-/** All but what carries the entry of a C_new. */
+/** A message filter that drops any AppendEntries containing a C_new entry. */
 export const exceptC_new = ({ message }: Flight): boolean =>
   message.type !== 'appendEntries' ||
   !message.entries.some(

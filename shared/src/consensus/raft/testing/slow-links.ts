@@ -1,6 +1,6 @@
 import type { Flight, TestCluster } from './cluster.js';
 
-/** Lets a cluster's time pass while its messages take their time, each for itself: a later one may overtake. */
+/** Runs a `TestCluster` with message delays. Each message has its own delay, so messages can be reordered. */
 export class SlowLinks {
   readonly #cluster: TestCluster;
   readonly #delayMs: (flight: Flight) => number;
@@ -11,7 +11,10 @@ export class SlowLinks {
     this.#delayMs = typeof delayMs === 'number' ? () => delayMs : delayMs;
   }
 
-  /** Ends early, and answers true, when `until` holds. Disks take no time. */
+  /**
+   * Advances the clock by `ms`, but stops and returns true as soon as `until` is satisfied. Disk writes
+   * complete instantly.
+   */
   pass(ms: number, until: () => boolean = () => false): boolean {
     const cluster = this.#cluster;
     const end = cluster.nowMs + ms;

@@ -14,10 +14,10 @@ import type { RaftState } from '../state.js';
 type RaftEvent = ProcessEvent<RaftMessage>;
 type RaftEffect = Effect<RaftMessage>;
 
-/** When the steps of single-server tests happen, ms. */
+/** The time at which steps happen in single-server tests, in ms. */
 export const nowMs = 10_000;
 
-/** Without randomness in timers, so that a step's effects can be written down. */
+/** Options without random timeouts, so that tests can assert a step's exact effects. */
 export const steadyOptions: Partial<RaftOptions> = {
   electionTimeoutMinMs: 150,
   electionTimeoutMaxMs: 150,
@@ -28,7 +28,9 @@ export function command(term: Reign, text = `${term}`): LogEntry {
   return { term, kind: 'command', command: Uint8Array.from(text, (letter) => letter.charCodeAt(0)) };
 }
 
-/** A server `a` of five, restarted with this term, vote and log, all durable. */
+/**
+ * Creates server `a`, by default one of five voters, restarted from a disk with the given term, vote and log.
+ */
 export function server(
   held: {
     readonly currentTerm?: Reign;
@@ -55,7 +57,7 @@ export function server(
   return state;
 }
 
-/** One step at `now`. */
+/** Feeds one event to a Raft server and returns its effects. */
 export function step(state: RaftState, event: RaftEvent): RaftEffect[] {
   return raftServer.step(state, event);
 }
@@ -72,7 +74,7 @@ export function persisted(state: RaftState, write: number, now = nowMs): RaftEff
   return step(state, { type: 'persisted', now, write });
 }
 
-/** Makes `state` the leader of its next term, with its no-op durable. */
+/** Makes the server the leader of its next term, with its no-op durable. */
 export function lead(state: RaftState): RaftState {
   timeout(state, 'election');
   for (const from of ['b', 'c']) {
@@ -87,7 +89,7 @@ export function lead(state: RaftState): RaftState {
   return state;
 }
 
-/** The effects without notes, which explain and promise nothing, and without what the client beside the server is told of its leader. */
+/** Returns the effects other than trace notes and leader notifications to the local client. */
 export function acts(effects: readonly RaftEffect[]): RaftEffect[] {
   return effects.filter((effect) => effect.type !== 'note' && !isNewsOfLeader(effect));
 }

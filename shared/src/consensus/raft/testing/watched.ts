@@ -8,9 +8,9 @@ import { defaultOptions } from '../options.js';
 import { createState, type LeaderRole, type RaftState } from '../state.js';
 import { nowMs } from './step.js';
 
-/** Whom a `Watched` begins with. */
+/** The initial voters of a `CheckerHarness`. */
 export const watchedVoters = ['a', 'b', 'c'];
-/** An event in which nothing happens of itself. */
+/** A placeholder event that the checker does not react to. */
 export const tick: ProcessEvent<RaftMessage> = { type: 'timeout', now: nowMs, timer: 'election' };
 const leads: LeaderRole = {
   name: 'leader',
@@ -25,7 +25,10 @@ const leads: LeaderRole = {
   handedOver: false,
 };
 
-/** A checker with three voters and a `d` without a vote that have just started; each test then shows it steps that break one rule. */
+/**
+ * Feeds hand-made steps to a `RaftChecker`, so that tests can violate one invariant at a time. It starts with
+ * three voters and the non-voter `d`.
+ */
 export class Watched {
   readonly checker = new RaftChecker(watchedVoters);
   readonly #states = new Map<string, RaftState>();
@@ -51,12 +54,12 @@ export class Watched {
     return state;
   }
 
-  /** The rule that falls with this step, or null. */
+  /** Runs the checker on one step and returns the name of the violated invariant, or null. */
   see(node: string, event = tick, effects: readonly Effect<RaftMessage>[] = []): string | null {
     return this.checker.afterStep(node, this.state(node), event, effects)?.rule ?? null;
   }
 
-  /** Appends and makes it durable, or not yet. */
+  /** Appends entries to a node's log, and completes the write unless `durable` is false. */
   append(node: string, entries: readonly LogEntry[], durable = true): string | null {
     const { log } = this.state(node);
     const ops: DiskOp[] = entries.map((value) => ({ kind: 'append', index: logs.append(log, value), value }));
@@ -68,7 +71,7 @@ export class Watched {
     return found ?? (durable ? this.see(node, { type: 'persisted', now: nowMs, write: this.#write }) : null);
   }
 
-  /** Makes durable that `voter` has voted so. */
+  /** Persists the vote of `voter` for `votedFor` in `term`. */
   vote(voter: string, term: number, votedFor: string): string | null {
     this.#write += 1;
     const value = { currentTerm: term, votedFor };
@@ -83,7 +86,7 @@ export class Watched {
     return this.see(node);
   }
 
-  /** Gives the store entries up to `index`. */
+  /** Commits and applies a node's entries up to `index`. */
   commit(node: string, index: number): string | null {
     const state = this.state(node);
     const first = state.handedIndex + 1;
@@ -92,7 +95,7 @@ export class Watched {
       reign: entry.term,
       command: entry.kind === 'command' ? entry.command : null,
     }));
-    Object.assign(state, { commitIndex: index, handedIndex: index });
+    Object.assign(state, { commitIndex: index, dispatchedIndex: index });
     return this.see(node, tick, [{ type: 'commit', entries }]);
   }
 }

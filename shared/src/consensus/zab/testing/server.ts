@@ -9,7 +9,7 @@ import type { ZabState } from '../state.js';
 import { zabServer } from '../zab.js';
 import { beforeAll, type Zxid } from '../zxid.js';
 
-/** One server, `a`. */
+/** A single ZAB server under test, named `a`. */
 export type Server = Solo<ZabState, ZabMessage>;
 
 export const five = ['a', 'b', 'c', 'd', 'e'] as const;
@@ -29,7 +29,7 @@ const nothing: HistoryEnd = { epoch: 0, zxid: beforeAll };
 
 export const voteFor = (leader: string, history: HistoryEnd = nothing): Vote => ({ leader, ...history });
 
-/** From a server that looks for a leader, hears this one, and votes for nobody, unless said otherwise. */
+/** Builds an election notification. By default the sender is looking, has two-way contact and has no vote. */
 export const notification = (change: Partial<Notification> = {}): Notification => ({
   type: 'notification',
   round: 1,
@@ -70,7 +70,7 @@ export const propose = (
   transactions,
 });
 
-/** A client's write, whose command is this number. */
+/** Builds a write request from client `z`, whose command is the request number. */
 export const write = (request: number): ClientRequests => ({
   type: 'clientRequests',
   client: 'z',
@@ -84,20 +84,20 @@ export const read = (request: number): ClientRequests => ({
   requests: [{ request, mode: 'read', body: Uint8Array.of(request) }],
 });
 
-/** `a` follows this leader, and has accepted its epoch, on disk. */
+/** Makes `a` follow `leader` and durably accept its epoch. */
 export function accept(a: Server, leader: string, epoch: number): Effect<ZabMessage>[] {
   a.deliver(leader, notification({ round: a.state.round, state: 'leading', vote: voteFor(leader) }));
   return [...a.deliver(leader, { type: 'leaderInfo', epoch }), ...a.flush()];
 }
 
-/** And is brought up to date: it has all that it had, and nothing was missing. */
+/** Makes `a` follow `leader` and receive an empty DIFF, so that it keeps its whole history. */
 export function synchronize(a: Server, leader: string, epoch: number): void {
   accept(a, leader, epoch);
   const last = lastZxid(a.state.history);
   a.deliver(leader, { type: 'synchronize', epoch, of: last, keep: last, index: lastIndex(a.state.history) });
 }
 
-/** All others vote for `a`: it would lead. */
+/** Creates server `a` as the prospective leader, elected by all other voters. */
 export function elected(voters: readonly string[] = ['a', 'b', 'c'], options?: object): Server {
   const a = solo(voters, options);
   const others = voters.filter((voter) => voter !== 'a');
@@ -106,7 +106,7 @@ export function elected(voters: readonly string[] = ['a', 'b', 'c'], options?: o
   return a;
 }
 
-/** These vote for `a`, in the round that it is in. */
+/** Delivers the votes of `others` for `a` in its current election round. */
 export function electAgain(a: Server, others: readonly string[]): void {
   const { round } = a.state;
   for (const voter of others) a.deliver(voter, notification({ round }));
@@ -115,7 +115,7 @@ export function electAgain(a: Server, others: readonly string[]): void {
     a.deliver(voter, notification({ round, vote: role.name === 'looking' ? role.vote : null }));
 }
 
-/** And leads epoch 1, followed by all but the last. */
+/** Creates server `a` as the established leader of epoch 1, followed by all voters except the last. */
 export function established(voters: readonly string[] = ['a', 'b', 'c'], options?: object): Server {
   const a = elected(voters, options);
   const followers = voters.slice(1, -1);
@@ -127,14 +127,14 @@ export function established(voters: readonly string[] = ['a', 'b', 'c'], options
   return a;
 }
 
-/** What was sent to this node. */
+/** Returns the messages that the effects send to node `to`. */
 export const sentTo = (effects: readonly Effect<ZabMessage>[], to: string): readonly ZabMessage[] =>
   sent(effects).flatMap(([node, message]) => (node === to ? [message] : []));
 
 export const typesTo = (effects: readonly Effect<ZabMessage>[], to: string): readonly string[] =>
   sentTo(effects, to).map(({ type }) => type);
 
-/** Why it has begun to look for a leader, in this step. */
+/** Returns the reason for each election that the effects start. */
 export const reasons = (effects: readonly Effect<ZabMessage>[]): readonly unknown[] =>
   effects.flatMap((effect) =>
     effect.type === 'note' && effect.code === 'looking' ? [effect.data['reason']] : [],
